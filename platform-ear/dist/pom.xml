@@ -54,7 +54,7 @@
               <arguments>
                 <argument>-classpath</argument>
                 <classpath/>
-                <argument>com.jitrace.launcher.archive.ArchiveLibraries</argument>
+                <argument>com.jitrace.launcher.archive.ArchiveLibraryCopier</argument>
                 <argument>target/libraries</argument>
                 <argument>../micro/target/jitrace/WEB-INF/lib</argument>
                 <argument>../../chain-ejb/target/lib</argument>

@@ -1,5 +1,5 @@
 @param com.jitrace.app.text.Texts text
-@param java.util.List<com.jitrace.app.supply.purchasing.PartOrderLinkService.OpenLink> links
+@param java.util.List<com.jitrace.app.supply.purchasing.SupplierUploadLinkService.OpenLink> links
 @param String template
 @param java.util.List<String> done
 @param java.util.List<String> faults

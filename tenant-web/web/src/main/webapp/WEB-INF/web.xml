@@ -18,11 +18,11 @@
 
   <filter><filter-name>measures</filter-name><filter-class>com.jitrace.app.web.monitoring.RequestMetricsFilter</filter-class></filter>
   <filter><filter-name>deadline</filter-name><filter-class>com.jitrace.app.web.monitoring.PublicDeadlineFilter</filter-class></filter>
-  <filter><filter-name>verification-file</filter-name><filter-class>com.jitrace.app.web.publicpage.VerificationFileFilter</filter-class></filter>
+  <filter><filter-name>verification-file</filter-name><filter-class>com.jitrace.app.web.publicpage.DomainVerificationFileFilter</filter-class></filter>
   <filter><filter-name>brand-domain</filter-name><filter-class>com.jitrace.app.web.publicpage.BrandDomainFilter</filter-class></filter>
   <filter><filter-name>support</filter-name><filter-class>com.jitrace.app.web.security.SupportAccessFilter</filter-class></filter>
   <filter><filter-name>gate</filter-name><filter-class>com.jitrace.app.web.security.SecurityFilter</filter-class></filter>
-  <filter><filter-name>projection</filter-name><filter-class>com.jitrace.app.web.security.signin.ProjectionFilter</filter-class></filter>
+  <filter><filter-name>projection</filter-name><filter-class>com.jitrace.app.web.security.signin.ReadModelCatchUpFilter</filter-class></filter>
   <filter><filter-name>idempotency</filter-name><filter-class>com.jitrace.app.web.security.IdempotencyFilter</filter-class></filter>
   <filter-mapping><filter-name>measures</filter-name><url-pattern>/*</url-pattern></filter-mapping>
   <filter-mapping><filter-name>deadline</filter-name><url-pattern>/*</url-pattern></filter-mapping>

@@ -5,7 +5,7 @@ import com.jitrace.chain.entry.Json;
 import com.jitrace.chain.entry.MalformedStatementException;
 import com.jitrace.chain.merkle.DomainSeparationTag;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.GovernanceOperatorSet;
 import com.jitrace.chain.signing.PublicKey;
 import java.util.List;
 import java.util.Map;
@@ -26,15 +26,15 @@ public record Genesis(
         if (origin.isBlank() || origin.contains("\n") || epoch < 0) {
             throw new IllegalArgumentException("no origin or epoch: " + origin + ", " + epoch);
         }
-        new OperatorSet(keys(operators), operatorThreshold);
+        new GovernanceOperatorSet(keys(operators), operatorThreshold);
     }
 
     private static Map<String, PublicKey> keys(List<Operator> operators) {
         return operators.stream().collect(Collectors.toMap(Operator::name, Operator::key));
     }
 
-    public OperatorSet asOperators() {
-        return new OperatorSet(keys(operators), operatorThreshold);
+    public GovernanceOperatorSet asOperators() {
+        return new GovernanceOperatorSet(keys(operators), operatorThreshold);
     }
 
     public int quorum() {

@@ -18,7 +18,7 @@ import com.jitrace.chain.node.StateStore;
 import com.jitrace.chain.proof.CheckpointSigners;
 import com.jitrace.chain.proof.FileSet;
 import com.jitrace.chain.proof.ProofFailedException;
-import com.jitrace.chain.proof.TiledLog;
+import com.jitrace.chain.proof.TiledLogReader;
 import com.jitrace.chain.signing.ParsedBatch;
 import com.jitrace.chain.signing.PublicKey;
 import java.io.IOException;
@@ -99,7 +99,7 @@ record ChainLogVerifier(String chainId, PrintStream out) {
 
     /** Tiles have no certificate but the last, which covers all blocks. */
     private void replayTiles(FileSet files) throws IOException {
-        TiledLog log = new TiledLog(files, chainId);
+        TiledLogReader log = new TiledLogReader(files, chainId);
         Genesis genesis = log.signers().genesis();
         Ledger ledger = new Ledger(
                 ParsedBatch::signedBy,
@@ -146,21 +146,21 @@ record ChainLogVerifier(String chainId, PrintStream out) {
 
     /** A closed chain shows a stranger no entries, but its hash tiles are enough to compare two checkpoints. */
     private void continues(FileSet files, Trusted trusted) throws IOException {
-        TiledLog log = new TiledLog(files, chainId);
+        TiledLogReader log = new TiledLogReader(files, chainId);
         try {
             compare(log, trusted, log.read(trusted.size(), leaves -> {}));
-        } catch (ForbiddenException closed) {
+        } catch (NodeAccessDeniedException closed) {
             compare(log, trusted, log.rootAt(trusted.size()));
             out.println("not checked: the entries, because the chain is closed");
         }
     }
 
     private void follow(FileSet files, Trusted trusted) throws IOException {
-        TiledLog log = new TiledLog(files, chainId);
+        TiledLogReader log = new TiledLogReader(files, chainId);
         compare(log, trusted, log.read(trusted.size(), leaves -> {}));
     }
 
-    private void compare(TiledLog log, Trusted trusted, Hash earlierRoot) {
+    private void compare(TiledLogReader log, Trusted trusted, Hash earlierRoot) {
         if (!earlierRoot.equals(trusted.root())) {
             throw twoHistories(
                     trusted.evidence(), log.checkpoint().certificate().note());
@@ -181,9 +181,9 @@ record ChainLogVerifier(String chainId, PrintStream out) {
     /** New files wait in a folder of their own until they are proved. The checkpoint moves last, so an interrupted run leaves a valid mirror. */
     private void mirror(FileSet source, FolderFiles mirror) throws IOException {
         Trusted kept = new Trusted(0, MerkleLogFrontier.EMPTY.root(), "");
-        if (mirror.has(TiledLog.CHECKPOINT)) {
+        if (mirror.has(TiledLogReader.CHECKPOINT)) {
             CheckpointSigners.of(mirror).expecting(chainId);
-            kept = Trusted.read(mirror.at(TiledLog.CHECKPOINT));
+            kept = Trusted.read(mirror.at(TiledLogReader.CHECKPOINT));
         }
         FolderFiles incoming =
                 new FolderFiles(Files.createTempDirectory(Files.createDirectories(mirror.root()), "incoming"));

@@ -14,7 +14,7 @@ import com.jitrace.chain.proof.LooseJsonReader;
 import com.jitrace.chain.proof.PrintedItemLabel;
 import com.jitrace.chain.proof.ProofFailedException;
 import com.jitrace.chain.proof.PublishedFactVerifier;
-import com.jitrace.chain.proof.TiledLog;
+import com.jitrace.chain.proof.TiledLogReader;
 import com.jitrace.chain.proof.VerdictProofVerifier;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -159,7 +159,7 @@ public final class Checker {
     }
 
     private void folder(FolderFiles folder) throws IOException {
-        if (folder.has(TiledLog.CHECKPOINT)) {
+        if (folder.has(TiledLogReader.CHECKPOINT)) {
             new ChainLogVerifier(chainId, out).check(folder, arguments);
         } else if (folder.has(ExportVerifier.GENESIS)) {
             export(folder);

@@ -8,7 +8,7 @@ import com.jitrace.chain.entry.AssemblyStatement;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.EventGoods;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.Json;
 import com.jitrace.chain.entry.LogEntry;
 import com.jitrace.chain.entry.MalformedStatementException;
@@ -254,16 +254,16 @@ final class DossierVerifier {
     }
 
     private static boolean isNamed(String of, List<LogEntry> entries) throws DossierZip.Wrong {
-        ItemName item;
+        ItemReference item;
         try {
-            item = ItemName.parse(of);
+            item = ItemReference.parse(of);
         } catch (MalformedStatementException e) {
             throw new DossierZip.Wrong(MANIFEST, "what it is of is no item");
         }
         return entries.stream().map(LogEntry::statement).anyMatch(statement -> names(statement, item));
     }
 
-    private static boolean names(Statement statement, ItemName item) {
+    private static boolean names(Statement statement, ItemReference item) {
         if (statement instanceof AssemblyStatement building) {
             return building.item().equals(item) || among(building.parts().items(), item);
         }
@@ -272,7 +272,7 @@ final class DossierVerifier {
                 && among(loose.items(), item);
     }
 
-    private static boolean among(List<BatchItems> items, ItemName item) {
+    private static boolean among(List<BatchItems> items, ItemReference item) {
         return items.stream()
                 .filter(some -> some.batch().equals(item.batch()))
                 .flatMap(some -> some.ranges().ranges().stream())

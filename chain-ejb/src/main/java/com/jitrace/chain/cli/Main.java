@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 
 /**
  * The entry point of chain.jar: {@code verify}, {@code node}, {@code network}, {@code beside}, {@code approve}, {@code report}, {@code settle},
- * {@code install}, and the commands of {@link MemberCommand} and {@link ChainCopyCommands}. Without arguments it prints their usage.
+ * {@code install}, and the commands of {@link NodeMembershipCommand} and {@link ChainExtentAndRenewCommands}. Without arguments it prints their usage.
  */
 public final class Main {
     private static final int USAGE = 64;
@@ -42,22 +42,25 @@ public final class Main {
         } else if (arguments.length == 2 && arguments[0].equals("beside") && arguments[1].matches("[4-7]")) {
             beside(Integer.parseInt(arguments[1]));
         } else if (arguments.length == 3 && arguments[0].equals("approve")) {
-            System.exit(ApproveCommand.run(Path.of(arguments[1]), Path.of(arguments[2]), System.out, System.err));
+            System.exit(
+                    OperatorSigningCommand.run(Path.of(arguments[1]), Path.of(arguments[2]), System.out, System.err));
         } else if (arguments.length >= 2 && arguments[0].equals("auditors")) {
-            System.exit(AuditorCommand.run(List.of(arguments).subList(1, arguments.length), System.out, System.err)
-                    .orElseGet(Main::usage));
+            System.exit(
+                    AuditorAdmissionCommand.run(List.of(arguments).subList(1, arguments.length), System.out, System.err)
+                            .orElseGet(Main::usage));
         } else {
             List<String> words = List.of(arguments);
-            OptionalInt copying = ChainCopyCommands.run(words, System.out, System.err);
+            OptionalInt copying = ChainExtentAndRenewCommands.run(words, System.out, System.err);
             System.exit(
                     copying.isPresent()
                             ? copying.getAsInt()
-                            : MemberCommand.run(words, System.out, System.err).orElseGet(() -> settling(words)));
+                            : NodeMembershipCommand.run(words, System.out, System.err)
+                                    .orElseGet(() -> settling(words)));
         }
     }
 
     private static int settling(List<String> arguments) {
-        SettlementCommands commands = new SettlementCommands(System.out, System.err);
+        StuckBlockSettlementCommands commands = new StuckBlockSettlementCommands(System.out, System.err);
         List<Path> files = arguments.stream().skip(1).map(Path::of).toList();
         return switch (arguments.isEmpty() ? "" : arguments.get(0) + " " + files.size()) {
             case "report 1" -> commands.report(files.get(0));

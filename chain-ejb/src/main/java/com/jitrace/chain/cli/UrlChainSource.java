@@ -15,7 +15,7 @@ import com.jitrace.chain.merkle.MerkleLogTree;
 import com.jitrace.chain.merkle.MerkleTiles;
 import com.jitrace.chain.node.StateStore;
 import com.jitrace.chain.proof.FileSet;
-import com.jitrace.chain.proof.TiledLog;
+import com.jitrace.chain.proof.TiledLogReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -108,7 +108,7 @@ final class UrlChainSource implements ChainSource, FileSet {
                     } else if (response.statusCode() == NOT_FOUND) {
                         return Optional.empty();
                     } else if (response.statusCode() == FORBIDDEN) {
-                        throw new ForbiddenException(path
+                        throw new NodeAccessDeniedException(path
                                 + " answers 403; for a closed chain ask the node's operator for a new token and set JITRACE_CHAIN_TOKENS="
                                 + base + "=<token>");
                     } else if (response.statusCode() != BUSY || tries == BUSY_TRIES_MAX) {
@@ -238,11 +238,11 @@ final class UrlChainSource implements ChainSource, FileSet {
     }
 
     private Optional<String> wrong(int level, long tile, int width, byte[] expected) throws IOException {
-        String path = "/chain/tile/" + level + "/" + TiledLog.name(tile, width);
+        String path = "/chain/tile/" + level + "/" + TiledLogReader.name(tile, width);
         if (!Arrays.equals(find(path).orElse(new byte[0]), expected)) {
             return Optional.of("tile " + path);
         }
-        String bundle = "/chain/tile/entries/" + TiledLog.name(tile, width);
+        String bundle = "/chain/tile/entries/" + TiledLogReader.name(tile, width);
         return level == 0 && !Arrays.equals(hashes(find(bundle).orElse(new byte[0])), expected)
                 ? Optional.of("entry bundle " + bundle)
                 : Optional.empty();

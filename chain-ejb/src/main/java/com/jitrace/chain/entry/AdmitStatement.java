@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param auth the author's authorisation; absent only if the author is a brand
  */
 public record AdmitStatement(String party, String nameCommit, String key, String pub, Optional<String> auth)
-        implements DeclarationStatement {
+        implements PartyMasterDataStatement {
     static final String TYPE = "admit";
 
     public AdmitStatement {

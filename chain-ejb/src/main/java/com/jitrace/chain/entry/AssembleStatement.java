@@ -1,7 +1,7 @@
 package com.jitrace.chain.entry;
 
 /** The item, which is in the author's custody, consumes released parts and counted stock of the author. */
-public record AssembleStatement(ItemName item, Parts parts, EventDetails details) implements AssemblyStatement {
+public record AssembleStatement(ItemReference item, Parts parts, EventDetails details) implements AssemblyStatement {
     static final String TYPE = "assemble";
 
     @Override
@@ -10,11 +10,11 @@ public record AssembleStatement(ItemName item, Parts parts, EventDetails details
     }
 
     @Override
-    public AuthorisedAct act() {
-        return AuthorisedAct.ASSEMBLE;
+    public AuthorisableAct act() {
+        return AuthorisableAct.ASSEMBLE;
     }
 
     static AssembleStatement read(JsonFieldReader f) {
-        return new AssembleStatement(ItemName.parse(f.text("item")), Parts.read(f), EventDetails.read(f));
+        return new AssembleStatement(ItemReference.parse(f.text("item")), Parts.read(f), EventDetails.read(f));
     }
 }

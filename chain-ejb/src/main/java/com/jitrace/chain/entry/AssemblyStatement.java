@@ -7,7 +7,7 @@ import java.util.Optional;
 /** Parts are built into an item or taken out of it. */
 public sealed interface AssemblyStatement extends GoodsEventStatement permits AssembleStatement, DisassembleStatement {
     /** The item that consumes or gives back the parts. */
-    ItemName item();
+    ItemReference item();
 
     Parts parts();
 

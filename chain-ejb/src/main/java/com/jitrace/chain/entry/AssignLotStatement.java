@@ -15,8 +15,8 @@ public record AssignLotStatement(EventGoods goods, String lot, EventDetails deta
     }
 
     @Override
-    public AuthorisedAct act() {
-        return AuthorisedAct.RELEASE;
+    public AuthorisableAct act() {
+        return AuthorisableAct.RELEASE;
     }
 
     @Override

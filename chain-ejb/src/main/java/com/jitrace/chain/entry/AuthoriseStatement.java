@@ -15,11 +15,11 @@ public record AuthoriseStatement(
         String to,
         List<String> products,
         List<String> regions,
-        List<AuthorisedAct> acts,
+        List<AuthorisableAct> acts,
         long from,
         long until,
         Optional<String> parent)
-        implements DeclarationStatement {
+        implements PartyMasterDataStatement {
     static final String TYPE = "authorise";
 
     public AuthoriseStatement {
@@ -29,7 +29,7 @@ public record AuthoriseStatement(
         products = scope("products", products);
         regions.forEach(ValueFormatChecks::area);
         regions = scope("regions", regions);
-        acts = AuthorisedAct.sorted(acts);
+        acts = AuthorisableAct.sorted(acts);
         ValueFormatChecks.between("from", from, 0, ChainLimits.NUMBER_MAX);
         ValueFormatChecks.between("until", until, from, ChainLimits.NUMBER_MAX);
         parent.ifPresent(ValueFormatChecks::id);
@@ -53,7 +53,7 @@ public record AuthoriseStatement(
     @Override
     public CanonicalJson body() {
         return CanonicalJson.EMPTY
-                .with("acts", acts.stream().map(AuthorisedAct::written).toList())
+                .with("acts", acts.stream().map(AuthorisableAct::written).toList())
                 .with("auth", auth)
                 .with("from", from)
                 .withText("parent", parent)
@@ -69,7 +69,7 @@ public record AuthoriseStatement(
                 f.id("to"),
                 f.texts("products", ValueFormatChecks::productOrAll),
                 f.texts("regions", ValueFormatChecks::area),
-                f.texts("acts", t -> t).stream().map(AuthorisedAct::read).toList(),
+                f.texts("acts", t -> t).stream().map(AuthorisableAct::read).toList(),
                 f.time("from"),
                 f.time("until"),
                 f.optional("parent", ValueFormatChecks::id));

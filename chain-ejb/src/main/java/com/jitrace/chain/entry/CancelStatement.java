@@ -14,8 +14,8 @@ public record CancelStatement(EventGoods goods, EventDetails details) implements
     }
 
     @Override
-    public AuthorisedAct act() {
-        return AuthorisedAct.CANCEL;
+    public AuthorisableAct act() {
+        return AuthorisableAct.CANCEL;
     }
 
     @Override

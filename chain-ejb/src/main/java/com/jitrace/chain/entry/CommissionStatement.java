@@ -21,8 +21,8 @@ public record CommissionStatement(EventGoods goods, Optional<String> lot, EventD
     }
 
     @Override
-    public AuthorisedAct act() {
-        return AuthorisedAct.COMMISSION;
+    public AuthorisableAct act() {
+        return AuthorisableAct.COMMISSION;
     }
 
     @Override

@@ -6,7 +6,8 @@ package com.jitrace.chain.entry;
  *
  * @param entry the entry to undo: batch id, colon, place in the batch
  */
-public record CorrectStatement(EventGoods goods, EntryName entry, EventDetails details) implements MovementStatement {
+public record CorrectStatement(EventGoods goods, ChainEntryReference entry, EventDetails details)
+        implements MovementStatement {
     static final String TYPE = "correct";
 
     @Override
@@ -15,8 +16,8 @@ public record CorrectStatement(EventGoods goods, EntryName entry, EventDetails d
     }
 
     @Override
-    public AuthorisedAct act() {
-        return AuthorisedAct.CORRECT;
+    public AuthorisableAct act() {
+        return AuthorisableAct.CORRECT;
     }
 
     @Override
@@ -25,6 +26,7 @@ public record CorrectStatement(EventGoods goods, EntryName entry, EventDetails d
     }
 
     static CorrectStatement read(JsonFieldReader f) {
-        return new CorrectStatement(EventGoods.read(f), EntryName.parse(f.text("entry")), EventDetails.read(f));
+        return new CorrectStatement(
+                EventGoods.read(f), ChainEntryReference.parse(f.text("entry")), EventDetails.read(f));
     }
 }

@@ -47,8 +47,8 @@ public record CountedPartsStatement(String lot, Flow flow, long qty, Optional<St
     }
 
     @Override
-    public AuthorisedAct act() {
-        return AuthorisedAct.STOCK;
+    public AuthorisableAct act() {
+        return AuthorisableAct.STOCK;
     }
 
     @Override

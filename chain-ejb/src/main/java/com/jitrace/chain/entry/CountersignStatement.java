@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param notAfter the last time of a block that may hold it
  */
-public record CountersignStatement(String brand, long notAfter, String signature) implements DeclarationStatement {
+public record CountersignStatement(String brand, long notAfter, String signature) implements PartyMasterDataStatement {
     static final String TYPE = "countersign";
 
     public CountersignStatement {

@@ -14,8 +14,8 @@ public record DestroyStatement(EventGoods goods, EventDetails details) implement
     }
 
     @Override
-    public AuthorisedAct act() {
-        return AuthorisedAct.DESTROY;
+    public AuthorisableAct act() {
+        return AuthorisableAct.DESTROY;
     }
 
     @Override

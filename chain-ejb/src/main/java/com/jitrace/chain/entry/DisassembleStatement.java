@@ -1,7 +1,7 @@
 package com.jitrace.chain.entry;
 
 /** Parts are taken out of the item that consumed them; the item's custodian gets custody of them. */
-public record DisassembleStatement(ItemName item, Parts parts, EventDetails details) implements AssemblyStatement {
+public record DisassembleStatement(ItemReference item, Parts parts, EventDetails details) implements AssemblyStatement {
     static final String TYPE = "disassemble";
 
     @Override
@@ -10,11 +10,11 @@ public record DisassembleStatement(ItemName item, Parts parts, EventDetails deta
     }
 
     @Override
-    public AuthorisedAct act() {
-        return AuthorisedAct.DISASSEMBLE;
+    public AuthorisableAct act() {
+        return AuthorisableAct.DISASSEMBLE;
     }
 
     static DisassembleStatement read(JsonFieldReader f) {
-        return new DisassembleStatement(ItemName.parse(f.text("item")), Parts.read(f), EventDetails.read(f));
+        return new DisassembleStatement(ItemReference.parse(f.text("item")), Parts.read(f), EventDetails.read(f));
     }
 }

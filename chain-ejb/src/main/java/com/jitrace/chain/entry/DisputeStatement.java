@@ -3,7 +3,7 @@ package com.jitrace.chain.entry;
 import java.util.Locale;
 
 /** A step of the brand in a dispute about an item's registration. Since rules 5. */
-public record DisputeStatement(Kind kind, ItemName item) implements OwnershipStatement {
+public record DisputeStatement(Kind kind, ItemReference item) implements OwnershipStatement {
     /** The lower-case name is the entry's type. */
     public enum Kind {
         /** Marks the registration as disputed, which is the public notice to its holder. */
@@ -29,6 +29,6 @@ public record DisputeStatement(Kind kind, ItemName item) implements OwnershipSta
     }
 
     static DisputeStatement read(Kind kind, JsonFieldReader f) {
-        return new DisputeStatement(kind, ItemName.parse(f.text("item")));
+        return new DisputeStatement(kind, ItemReference.parse(f.text("item")));
     }
 }

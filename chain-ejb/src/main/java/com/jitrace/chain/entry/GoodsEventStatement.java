@@ -6,5 +6,5 @@ public sealed interface GoodsEventStatement extends Statement
     EventDetails details();
 
     /** The act that the author's authorisation must include. */
-    AuthorisedAct act();
+    AuthorisableAct act();
 }

@@ -8,7 +8,7 @@ public sealed interface GovernanceStatement extends Statement
                 PartyChangeStatement,
                 NewKeyStatement,
                 KeyRevocationStatement,
-                LicenceStatement,
+                CodeLicenceStatement,
                 OperatorsChangeStatement,
                 ValidatorChangeStatement {
     List<OperatorApproval> approvals();

@@ -8,7 +8,7 @@ package com.jitrace.chain.entry;
  * @param root Merkle tree hash over the item digests, 64 hex digits
  */
 public record IssueCodesStatement(String batch, String brand, int count, String licence, String product, String root)
-        implements DeclarationStatement {
+        implements PartyMasterDataStatement {
     static final String TYPE = "issue";
 
     public IssueCodesStatement {

@@ -1,7 +1,7 @@
 package com.jitrace.chain.entry;
 
 /** The author stops one of its own new keys before it becomes active. */
-public record KeyVetoStatement(String key) implements DeclarationStatement {
+public record KeyVetoStatement(String key) implements PartyMasterDataStatement {
     static final String TYPE = "key-veto";
 
     public KeyVetoStatement {

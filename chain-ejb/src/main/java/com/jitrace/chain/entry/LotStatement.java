@@ -3,7 +3,7 @@ package com.jitrace.chain.entry;
 import java.util.Optional;
 
 /** A production lot of one product. The lot's number is not on the chain, only a commitment to it. */
-public record LotStatement(String lot, String product, Optional<String> lotCommit) implements DeclarationStatement {
+public record LotStatement(String lot, String product, Optional<String> lotCommit) implements PartyMasterDataStatement {
     static final String TYPE = "lot";
 
     public LotStatement {

@@ -19,8 +19,8 @@ public record ObserveStatement(EventGoods goods, String kind, EventDetails detai
     }
 
     @Override
-    public AuthorisedAct act() {
-        return AuthorisedAct.OBSERVE;
+    public AuthorisableAct act() {
+        return AuthorisableAct.OBSERVE;
     }
 
     @Override

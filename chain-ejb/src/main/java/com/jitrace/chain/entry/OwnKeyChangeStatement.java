@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param lost whether the change waits {@link ChainLimits#LOST_KEY_DELAY_MILLIS} instead of being countersigned
  */
 public record OwnKeyChangeStatement(String brand, Optional<String> pub, long seq, boolean lost)
-        implements DeclarationStatement {
+        implements PartyMasterDataStatement {
     public static final String TYPE = "own-key";
     public static final String LOST_TYPE = "own-key-lost";
 

@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param k the owner's key: raw Ed25519 public key, base64
  * @param sig by k over tag "claim" and {chain,item,k,q}, base64
  */
-public record OwnerClaimStatement(ItemName item, Optional<String> auth, String k, String sig)
+public record OwnerClaimStatement(ItemReference item, Optional<String> auth, String k, String sig)
         implements OwnershipStatement {
     static final String TYPE = "claim";
 
@@ -24,7 +24,7 @@ public record OwnerClaimStatement(ItemName item, Optional<String> auth, String k
     }
 
     /** The bytes that are signed under tag "claim"; q is the item's current owner sequence (0 if it never had an owner). */
-    public static byte[] signed(String chainId, ItemName item, String k, long q) {
+    public static byte[] signed(String chainId, ItemReference item, String k, long q) {
         return CanonicalJson.EMPTY
                 .with("chain", chainId)
                 .with("item", item.toString())
@@ -49,7 +49,7 @@ public record OwnerClaimStatement(ItemName item, Optional<String> auth, String k
 
     static OwnerClaimStatement read(JsonFieldReader f) {
         return new OwnerClaimStatement(
-                ItemName.parse(f.text("item")),
+                ItemReference.parse(f.text("item")),
                 f.optional("auth", ValueFormatChecks::id),
                 f.text("k", ValueFormatChecks::pub),
                 f.text("sig", ValueFormatChecks::sig));

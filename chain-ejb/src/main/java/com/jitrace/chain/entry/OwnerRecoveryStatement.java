@@ -6,7 +6,7 @@ package com.jitrace.chain.entry;
  * @param k the announced key
  * @param sig by k over tag "owner" and {act:"recover",chain,item,k,q}, base64
  */
-public record OwnerRecoveryStatement(ItemName item, String k, String sig) implements OwnershipStatement {
+public record OwnerRecoveryStatement(ItemReference item, String k, String sig) implements OwnershipStatement {
     static final String TYPE = "recover";
 
     public OwnerRecoveryStatement {
@@ -19,7 +19,7 @@ public record OwnerRecoveryStatement(ItemName item, String k, String sig) implem
     }
 
     /** The bytes that are signed under tag "owner"; q is the item's owner sequence so far. */
-    public static byte[] signed(String chainId, ItemName item, String k, long q) {
+    public static byte[] signed(String chainId, ItemReference item, String k, long q) {
         return CanonicalJson.EMPTY
                 .with("act", TYPE)
                 .with("chain", chainId)
@@ -41,7 +41,7 @@ public record OwnerRecoveryStatement(ItemName item, String k, String sig) implem
 
     static OwnerRecoveryStatement read(JsonFieldReader f) {
         return new OwnerRecoveryStatement(
-                ItemName.parse(f.text("item")),
+                ItemReference.parse(f.text("item")),
                 f.text("k", ValueFormatChecks::pub),
                 f.text("sig", ValueFormatChecks::sig));
     }

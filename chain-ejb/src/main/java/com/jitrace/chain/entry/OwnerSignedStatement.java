@@ -8,7 +8,7 @@ import java.util.Locale;
  *
  * @param sig by the present owner over tag "owner" and {act,chain,item,q}, base64
  */
-public record OwnerSignedStatement(Kind kind, ItemName item, String sig) implements OwnershipStatement {
+public record OwnerSignedStatement(Kind kind, ItemReference item, String sig) implements OwnershipStatement {
     /** The lower-case name is both the entry's type and the act in the signed bytes. */
     public enum Kind {
         /** The item was stolen from the owner. */
@@ -36,7 +36,7 @@ public record OwnerSignedStatement(Kind kind, ItemName item, String sig) impleme
     }
 
     /** The bytes that are signed under tag "owner"; q is the item's owner sequence so far. */
-    public static byte[] signed(String chainId, Kind kind, ItemName item, long q) {
+    public static byte[] signed(String chainId, Kind kind, ItemReference item, long q) {
         return CanonicalJson.EMPTY
                 .with("act", kind.written())
                 .with("chain", chainId)
@@ -56,6 +56,7 @@ public record OwnerSignedStatement(Kind kind, ItemName item, String sig) impleme
     }
 
     static OwnerSignedStatement read(Kind kind, JsonFieldReader f) {
-        return new OwnerSignedStatement(kind, ItemName.parse(f.text("item")), f.text("sig", ValueFormatChecks::sig));
+        return new OwnerSignedStatement(
+                kind, ItemReference.parse(f.text("item")), f.text("sig", ValueFormatChecks::sig));
     }
 }

@@ -7,7 +7,7 @@ package com.jitrace.chain.entry;
  * @param k the taker's key: raw Ed25519 public key, base64
  * @param accept the taker's two signatures
  */
-public record OwnerTransferStatement(ItemName item, String k, Offer offer, Accept accept)
+public record OwnerTransferStatement(ItemReference item, String k, Offer offer, Accept accept)
         implements OwnershipStatement {
     static final String TYPE = "transfer";
 
@@ -28,7 +28,7 @@ public record OwnerTransferStatement(ItemName item, String k, Offer offer, Accep
         }
 
         /** The bytes that are signed under tag "offer". */
-        public static byte[] signed(String chainId, String invite, ItemName item, long notAfter, long q) {
+        public static byte[] signed(String chainId, String invite, ItemReference item, long notAfter, long q) {
             return CanonicalJson.EMPTY
                     .with("chain", chainId)
                     .with("invite", invite)
@@ -58,7 +58,7 @@ public record OwnerTransferStatement(ItemName item, String k, Offer offer, Accep
         }
 
         /** The bytes that are signed under tag "accept"; offerHash is the hex hash of tag "offer" and the offer's signed bytes. */
-        public static byte[] signed(ItemName item, String k, String offerHash) {
+        public static byte[] signed(ItemReference item, String k, String offerHash) {
             return CanonicalJson.EMPTY
                     .with("item", item.toString())
                     .with("k", k)
@@ -96,7 +96,7 @@ public record OwnerTransferStatement(ItemName item, String k, Offer offer, Accep
         JsonFieldReader offer = new JsonFieldReader(f.object("offer"));
         JsonFieldReader accept = new JsonFieldReader(f.object("accept"));
         OwnerTransferStatement transfer = new OwnerTransferStatement(
-                ItemName.parse(f.text("item")),
+                ItemReference.parse(f.text("item")),
                 f.text("k", ValueFormatChecks::pub),
                 new Offer(
                         offer.text("invite", ValueFormatChecks::pub),

@@ -5,10 +5,10 @@ public sealed interface OwnershipStatement extends Statement
         permits OwnerClaimStatement,
                 OwnerTransferStatement,
                 OwnerSignedStatement,
-                RecoveryNoticeStatement,
+                OwnerKeyRecoveryNoticeStatement,
                 OwnerRecoveryStatement,
                 DisputeStatement {
-    ItemName item();
+    ItemReference item();
 
     @Override
     default long touches() {

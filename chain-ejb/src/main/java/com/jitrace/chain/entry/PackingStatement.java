@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Items and units are packed into a unit or unpacked from it. */
-public sealed interface PackingStatement extends GoodsEventStatement permits PackStatement, UnpackStatement {
+public sealed interface PackingStatement extends GoodsEventStatement permits PackGoodsStatement, UnpackStatement {
     String unit();
 
     Contents contents();

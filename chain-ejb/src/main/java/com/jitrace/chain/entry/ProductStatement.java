@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param sheet hash of the product sheet, 64 hex digits
  */
 public record ProductStatement(String product, Optional<String> gtin, Optional<String> gtinCommit, String sheet)
-        implements DeclarationStatement {
+        implements PartyMasterDataStatement {
     static final String TYPE = "product";
 
     public ProductStatement {

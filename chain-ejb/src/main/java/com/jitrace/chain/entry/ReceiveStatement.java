@@ -10,8 +10,8 @@ public record ReceiveStatement(EventGoods goods, EventDetails details) implement
     }
 
     @Override
-    public AuthorisedAct act() {
-        return AuthorisedAct.RECEIVE;
+    public AuthorisableAct act() {
+        return AuthorisableAct.RECEIVE;
     }
 
     @Override

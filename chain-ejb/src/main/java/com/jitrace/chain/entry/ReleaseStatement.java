@@ -18,8 +18,8 @@ public record ReleaseStatement(EventGoods goods, Optional<String> lot, EventDeta
     }
 
     @Override
-    public AuthorisedAct act() {
-        return AuthorisedAct.RELEASE;
+    public AuthorisableAct act() {
+        return AuthorisableAct.RELEASE;
     }
 
     @Override

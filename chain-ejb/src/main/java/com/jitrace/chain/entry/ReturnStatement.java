@@ -14,8 +14,8 @@ public record ReturnStatement(EventGoods goods, EventDetails details) implements
     }
 
     @Override
-    public AuthorisedAct act() {
-        return AuthorisedAct.RETURN;
+    public AuthorisableAct act() {
+        return AuthorisableAct.RETURN;
     }
 
     @Override

@@ -17,8 +17,8 @@ public record SellStatement(EventGoods goods, EventDetails details) implements M
     }
 
     @Override
-    public AuthorisedAct act() {
-        return AuthorisedAct.SELL;
+    public AuthorisableAct act() {
+        return AuthorisableAct.SELL;
     }
 
     @Override

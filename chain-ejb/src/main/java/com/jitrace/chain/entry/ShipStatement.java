@@ -26,8 +26,8 @@ public record ShipStatement(EventGoods goods, String to, Optional<String> from, 
     }
 
     @Override
-    public AuthorisedAct act() {
-        return AuthorisedAct.SHIP;
+    public AuthorisableAct act() {
+        return AuthorisableAct.SHIP;
     }
 
     @Override

@@ -17,8 +17,8 @@ public record UnpackStatement(String unit, Contents contents, EventDetails detai
     }
 
     @Override
-    public AuthorisedAct act() {
-        return AuthorisedAct.UNPACK;
+    public AuthorisableAct act() {
+        return AuthorisableAct.UNPACK;
     }
 
     static UnpackStatement read(JsonFieldReader f) {

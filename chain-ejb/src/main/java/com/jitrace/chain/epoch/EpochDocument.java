@@ -6,7 +6,7 @@ import com.jitrace.chain.entry.Json;
 import com.jitrace.chain.entry.MalformedStatementException;
 import com.jitrace.chain.entry.OperatorApproval;
 import com.jitrace.chain.merkle.DomainSeparationTag;
-import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.GovernanceOperatorSet;
 import com.jitrace.chain.signing.SecretKey;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -93,7 +93,7 @@ public record EpochDocument(
     }
 
     /** True if at least the threshold of operators signed, each once, and every approval is valid. */
-    public boolean approvedBy(OperatorSet operators) {
+    public boolean approvedBy(GovernanceOperatorSet operators) {
         return approvals.stream().map(OperatorApproval::operator).distinct().count() == approvals.size()
                 && operators.approve(signedBytes(), approvals);
     }

@@ -30,7 +30,7 @@ public interface ChainGateway {
     Optional<ChainStandstill> standstill();
 
     /** The network as this node sees it, for monitoring. Sends no request to other nodes. */
-    NetworkState network();
+    ChainNetworkStatus network();
 
     /** The version of the rules that each other node knows, by its name; 0 if it has not said. Empty for a node without peers. */
     default Map<String, Integer> rulesOfPeers() {

@@ -9,7 +9,7 @@ import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.ChainLimits;
 import com.jitrace.chain.entry.CountedPartsStatement;
 import com.jitrace.chain.entry.IndexRanges;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.RefusalReason;
 import java.util.List;
 import java.util.Optional;
@@ -121,7 +121,7 @@ final class AssemblyRules {
         return "lot." + lot;
     }
 
-    static List<BatchItems> single(ItemName name) {
+    static List<BatchItems> single(ItemReference name) {
         return List.of(new BatchItems(name.batch(), IndexRanges.of(name.index(), name.index())));
     }
 }

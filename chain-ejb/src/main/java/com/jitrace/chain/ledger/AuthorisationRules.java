@@ -2,14 +2,14 @@ package com.jitrace.chain.ledger;
 
 import static com.jitrace.chain.ledger.RuleViolationException.unless;
 
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.AuthoriseStatement;
-import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.ChainLimits;
 import com.jitrace.chain.entry.EventPlace;
 import com.jitrace.chain.entry.GoodsEventStatement;
 import com.jitrace.chain.entry.RefusalReason;
-import com.jitrace.chain.entry.RevokeStatement;
+import com.jitrace.chain.entry.RevokeAuthorisationStatement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +51,7 @@ final class AuthorisationRules {
     /** Refuses unless the author is a brand, or names an authorisation of its own that lets it authorise others. */
     static void mayAuthorise(EntryContext at, Optional<String> auth) {
         if (auth.isPresent()) {
-            inForce(at, above(at, auth.get()), AuthorisedAct.AUTHORISE);
+            inForce(at, above(at, auth.get()), AuthorisableAct.AUTHORISE);
         } else {
             unless(
                     at.known("party." + at.author()).text("kind").equals("brand"),
@@ -62,7 +62,9 @@ final class AuthorisationRules {
 
     private static CanonicalJson value(EntryContext at, AuthoriseStatement grant) {
         return CanonicalJson.EMPTY
-                .with("acts", grant.acts().stream().map(AuthorisedAct::written).toList())
+                .with(
+                        "acts",
+                        grant.acts().stream().map(AuthorisableAct::written).toList())
                 .with("by", at.author())
                 .with("from", grant.from())
                 .withText("parent", grant.parent())
@@ -81,7 +83,7 @@ final class AuthorisationRules {
         unless(
                 parent.texts("acts")
                         .containsAll(grant.acts().stream()
-                                .map(AuthorisedAct::written)
+                                .map(AuthorisableAct::written)
                                 .toList()),
                 RefusalReason.AUTH_ACT,
                 () -> "acts beyond the parent's");
@@ -95,7 +97,7 @@ final class AuthorisationRules {
                 () -> "regions beyond the parent's");
     }
 
-    static void revoke(EntryContext at, RevokeStatement revoke) {
+    static void revoke(EntryContext at, RevokeAuthorisationStatement revoke) {
         String key = key(revoke.auth());
         CanonicalJson auth = at.known(key);
         List<CanonicalJson> chain = above(at, revoke.auth());
@@ -124,7 +126,7 @@ final class AuthorisationRules {
     static void allow(
             EntryContext at,
             Optional<String> auth,
-            AuthorisedAct act,
+            AuthorisableAct act,
             Set<String> products,
             Optional<EventPlace> place) {
         if (auth.isEmpty()) {
@@ -164,7 +166,7 @@ final class AuthorisationRules {
     }
 
     /** Refuses unless the first authorisation is the author's and allows the act, and all of them are in force at the block. */
-    private static void inForce(EntryContext at, List<CanonicalJson> chain, AuthorisedAct act) {
+    private static void inForce(EntryContext at, List<CanonicalJson> chain, AuthorisableAct act) {
         CanonicalJson own = chain.get(0);
         unless(
                 own.text("to").equals(at.author()),

@@ -3,7 +3,7 @@ package com.jitrace.chain.ledger;
 import static com.jitrace.chain.ledger.RuleViolationException.unless;
 
 import com.jitrace.chain.entry.CountersignStatement;
-import com.jitrace.chain.entry.OwnKey;
+import com.jitrace.chain.entry.OwnKeyChainState;
 import com.jitrace.chain.entry.OwnKeyChangeStatement;
 import com.jitrace.chain.entry.RefusalReason;
 import com.jitrace.chain.entry.Statement;
@@ -63,7 +63,7 @@ final class BrandKeyRules {
                 RefusalReason.FIELD,
                 () -> "only brands have own keys");
         change.pub().ifPresent(GovernanceRules::validKey);
-        OwnKey before = of(at.state(), change.brand(), at.time());
+        OwnKeyChainState before = of(at.state(), change.brand(), at.time());
         if (change.lost() || before.pub().isEmpty()) {
             at.onlyBrand(change.brand(), name);
         }
@@ -75,8 +75,11 @@ final class BrandKeyRules {
         at.state().put(name, before.after(change, at.time()).json());
     }
 
-    private static OwnKey of(LedgerState state, String brand, long time) {
-        return state.value(name(brand)).map(OwnKey::of).orElse(OwnKey.NONE).at(time);
+    private static OwnKeyChainState of(LedgerState state, String brand, long time) {
+        return state.value(name(brand))
+                .map(OwnKeyChainState::of)
+                .orElse(OwnKeyChainState.NONE)
+                .at(time);
     }
 
     private static String name(String brand) {

@@ -25,10 +25,11 @@ final class CorrectionRules {
     private CorrectionRules() {}
 
     /** Stores the values that the entries of a batch replaced; nothing if none of its entries can be undone. */
-    static void remember(StateOverlay state, ParsedBatch batch, ExecutionTime moment, List<UndoRecord> footprints) {
+    static void remember(
+            StateOverlay state, ParsedBatch batch, ExecutionTime moment, List<EntryUndoValues> footprints) {
         List<Json> entries = new ArrayList<>();
         for (int place = 0; place < footprints.size(); place++) {
-            UndoRecord footprint = footprints.get(place);
+            EntryUndoValues footprint = footprints.get(place);
             if (!footprint.isEmpty()) {
                 entries.add(CanonicalJson.EMPTY
                         .with(PLACE, place)
@@ -92,7 +93,7 @@ final class CorrectionRules {
         unless(
                 !pasts.isEmpty(),
                 RefusalReason.STATE,
-                () -> "the entry found its goods in more than " + UndoRecord.PASTS_MAX + " different states");
+                () -> "the entry found its goods in more than " + EntryUndoValues.PASTS_MAX + " different states");
         Hash leaf = Hash.hex(entry.text("leaf"));
         return pasts.stream().filter(p -> LedgerUnit.lastWas(now, p, leaf)).findFirst();
     }

@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * @param chain id of the chain, which owners and operators include in what they sign
  */
-record EntryContext(StateOverlay state, String chain, String author, ExecutionTime moment, UndoRecord footprint) {
+record EntryContext(StateOverlay state, String chain, String author, ExecutionTime moment, EntryUndoValues footprint) {
     static final String RECALLED = "recalled";
 
     /** Time of the block, milliseconds UTC. */

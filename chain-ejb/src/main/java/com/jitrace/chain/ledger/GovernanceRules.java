@@ -6,17 +6,17 @@ import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.entry.AdmitStatement;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.entry.CodeLicenceStatement;
 import com.jitrace.chain.entry.GovernanceStatement;
 import com.jitrace.chain.entry.Json;
 import com.jitrace.chain.entry.KeyRevocationStatement;
 import com.jitrace.chain.entry.KeyVetoStatement;
-import com.jitrace.chain.entry.LicenceStatement;
 import com.jitrace.chain.entry.NewKeyStatement;
 import com.jitrace.chain.entry.NewPartyStatement;
 import com.jitrace.chain.entry.OperatorsChangeStatement;
 import com.jitrace.chain.entry.PartyChangeStatement;
 import com.jitrace.chain.entry.RefusalReason;
-import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.GovernanceOperatorSet;
 import com.jitrace.chain.signing.PublicKey;
 import java.util.HashMap;
 import java.util.Map;
@@ -43,7 +43,7 @@ final class GovernanceRules {
                         .with("validators", document.get("validators").orElseThrow()));
     }
 
-    static OperatorSet operators(LedgerState state) {
+    static GovernanceOperatorSet operators(LedgerState state) {
         CanonicalJson value = state.value(OPERATORS).orElseThrow(() -> new IllegalStateException("no operators"));
         Map<String, PublicKey> keys = new HashMap<>();
         if (value.get("operators").orElseThrow() instanceof Json.Array array) {
@@ -54,7 +54,7 @@ final class GovernanceRules {
                         PublicKey.ofBase64(operator.text("key")).orElseThrow());
             }
         }
-        return new OperatorSet(keys, (int) value.whole("threshold"));
+        return new GovernanceOperatorSet(keys, (int) value.whole("threshold"));
     }
 
     static void approved(EntryContext at, GovernanceStatement statement) {
@@ -169,7 +169,7 @@ final class GovernanceRules {
         at.state().put(key, value.with("revoked", at.time()));
     }
 
-    static void license(EntryContext at, LicenceStatement licence) {
+    static void license(EntryContext at, CodeLicenceStatement licence) {
         at.fresh("licence." + licence.licence());
         CanonicalJson brand = at.known("party." + licence.brand());
         unless(brand.text("kind").equals("brand"), RefusalReason.FIELD, () -> "only brands have licences");

@@ -12,33 +12,33 @@ import com.jitrace.chain.entry.BatchHeader;
 import com.jitrace.chain.entry.BatchRefusal;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.entry.CodeLicenceStatement;
 import com.jitrace.chain.entry.CountedPartsStatement;
 import com.jitrace.chain.entry.CountersignStatement;
-import com.jitrace.chain.entry.DeclarationStatement;
+import com.jitrace.chain.entry.DocumentCommitmentStatement;
 import com.jitrace.chain.entry.EquivocationStatement;
 import com.jitrace.chain.entry.GovernanceStatement;
 import com.jitrace.chain.entry.IssueCodesStatement;
 import com.jitrace.chain.entry.KeyRevocationStatement;
 import com.jitrace.chain.entry.KeyVetoStatement;
-import com.jitrace.chain.entry.LicenceStatement;
 import com.jitrace.chain.entry.LotStatement;
 import com.jitrace.chain.entry.MovementStatement;
 import com.jitrace.chain.entry.NewKeyStatement;
 import com.jitrace.chain.entry.NewPartyStatement;
-import com.jitrace.chain.entry.NoteStatement;
 import com.jitrace.chain.entry.OperatorsChangeStatement;
 import com.jitrace.chain.entry.OwnKeyChangeStatement;
 import com.jitrace.chain.entry.OwnershipStatement;
 import com.jitrace.chain.entry.PackingStatement;
 import com.jitrace.chain.entry.PartyChangeStatement;
+import com.jitrace.chain.entry.PartyMasterDataStatement;
 import com.jitrace.chain.entry.ProductStatement;
 import com.jitrace.chain.entry.RecallOrLiftStatement;
 import com.jitrace.chain.entry.RefusalReason;
-import com.jitrace.chain.entry.RevokeStatement;
+import com.jitrace.chain.entry.RevokeAuthorisationStatement;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.entry.ValidatorChangeStatement;
 import com.jitrace.chain.epoch.EpochDocuments;
-import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.GovernanceOperatorSet;
 import com.jitrace.chain.signing.ParsedBatch;
 import com.jitrace.chain.signing.PublicKey;
 import java.util.ArrayList;
@@ -76,7 +76,7 @@ public final class Ledger {
     }
 
     /** The operators in force. */
-    public static OperatorSet operators(LedgerState state) {
+    public static GovernanceOperatorSet operators(LedgerState state) {
         return GovernanceRules.operators(state);
     }
 
@@ -97,14 +97,14 @@ public final class Ledger {
 
     /** Epoch and validators that the block leaf of this height must name, according to the state before it and the epoch documents. */
     public ActiveValidators named(LedgerState before, long height) {
-        return new SettlementRules(epochs, before, height).named();
+        return new EpochSettlementRules(epochs, before, height).named();
     }
 
     /**
      * The validators whose quorum signs the block of this height: those that its leaf names, or for an adopted block those of the following epoch.
      */
     public ActiveValidators voting(LedgerState before, long height) {
-        return new SettlementRules(epochs, before, height).voting();
+        return new EpochSettlementRules(epochs, before, height).voting();
     }
 
     /**
@@ -114,12 +114,12 @@ public final class Ledger {
      * @param below checkpoint text of that block; empty at height 1
      */
     public Optional<String> unsettled(LedgerState before, long height, String prev, Optional<CheckpointText> below) {
-        return new SettlementRules(epochs, before, height).fault(prev, below);
+        return new EpochSettlementRules(epochs, before, height).fault(prev, below);
     }
 
     /** The checkpoint text of the block that must be adopted at this height, if there is one. */
     public Optional<CheckpointText> forced(LedgerState before, long height, Optional<CheckpointText> below) {
-        return new SettlementRules(epochs, before, height).forced(below);
+        return new EpochSettlementRules(epochs, before, height).forced(below);
     }
 
     /** Applies what a block changes before its first batch: the first block of an epoch writes the new validators. */
@@ -152,10 +152,10 @@ public final class Ledger {
                     BrandKeyRules.countersigner(batch.statements(), block, header.chain(), time);
             StateOverlay overlay = new StateOverlay(block);
             overlay.remember(header.author(), header.nonce(), header.notAfter());
-            List<UndoRecord> footprints = new ArrayList<>();
+            List<EntryUndoValues> footprints = new ArrayList<>();
             for (Statement statement : batch.statements()) {
                 place++;
-                footprints.add(new UndoRecord(batch.entryHashes().get(place)));
+                footprints.add(new EntryUndoValues(batch.entryHashes().get(place)));
                 EntryContext at =
                         new EntryContext(overlay, header.chain(), header.author(), moment, footprints.get(place));
                 BrandKeyRules.requireCountersignature(at, statement, countersigner);
@@ -221,21 +221,21 @@ public final class Ledger {
             case CountedPartsStatement stock -> AssemblyRules.flow(at, stock);
             case OwnershipStatement ownership -> OwnershipRules.pass(at, ownership);
             case RecallOrLiftStatement recalling -> RecallRules.mark(at, recalling);
-            case DeclarationStatement declaration -> declare(at, declaration);
+            case PartyMasterDataStatement declaration -> declare(at, declaration);
             case GovernanceStatement governed -> govern(at, governed);
             case EquivocationStatement evidence -> ValidatorSetState.accuse(at, evidence);
         }
     }
 
-    private static void declare(EntryContext at, DeclarationStatement statement) {
+    private static void declare(EntryContext at, PartyMasterDataStatement statement) {
         switch (statement) {
-            case IssueCodesStatement issue -> CatalogueRules.issue(at, issue);
-            case ProductStatement product -> CatalogueRules.describe(at, product);
-            case LotStatement lot -> CatalogueRules.open(at, lot);
+            case IssueCodesStatement issue -> ProductLotAndBatchRules.issue(at, issue);
+            case ProductStatement product -> ProductLotAndBatchRules.describe(at, product);
+            case LotStatement lot -> ProductLotAndBatchRules.open(at, lot);
             case AuthoriseStatement grant -> AuthorisationRules.grant(at, grant);
-            case RevokeStatement revoke -> AuthorisationRules.revoke(at, revoke);
+            case RevokeAuthorisationStatement revoke -> AuthorisationRules.revoke(at, revoke);
             case AdmitStatement admit -> GovernanceRules.admit(at, admit);
-            case NoteStatement note -> {
+            case DocumentCommitmentStatement note -> {
                 // its place in the log is all that it needs
             }
             case KeyVetoStatement veto -> GovernanceRules.vetoKey(at, veto);
@@ -252,7 +252,7 @@ public final class Ledger {
             case PartyChangeStatement change -> GovernanceRules.change(at, change);
             case NewKeyStatement added -> GovernanceRules.addKey(at, added);
             case KeyRevocationStatement revocation -> GovernanceRules.revokeKey(at, revocation);
-            case LicenceStatement licence -> GovernanceRules.license(at, licence);
+            case CodeLicenceStatement licence -> GovernanceRules.license(at, licence);
             case OperatorsChangeStatement change -> GovernanceRules.change(at, change);
             case ValidatorChangeStatement change -> ValidatorSetState.change(at, change);
         }

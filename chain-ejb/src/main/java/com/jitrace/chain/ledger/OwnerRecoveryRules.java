@@ -4,9 +4,9 @@ import static com.jitrace.chain.ledger.RuleViolationException.unless;
 
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.ChainLimits;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
+import com.jitrace.chain.entry.OwnerKeyRecoveryNoticeStatement;
 import com.jitrace.chain.entry.OwnerRecoveryStatement;
-import com.jitrace.chain.entry.RecoveryNoticeStatement;
 import com.jitrace.chain.entry.RefusalReason;
 import com.jitrace.chain.merkle.DomainSeparationTag;
 
@@ -17,7 +17,7 @@ import com.jitrace.chain.merkle.DomainSeparationTag;
 final class OwnerRecoveryRules {
     private OwnerRecoveryRules() {}
 
-    static void announce(EntryContext at, RecoveryNoticeStatement notice) {
+    static void announce(EntryContext at, OwnerKeyRecoveryNoticeStatement notice) {
         onlyBrand(at, notice.item());
         LedgerItemStore.change(at, AssemblyRules.single(notice.item()), item -> {
             OwnershipRules.owned(item);
@@ -54,7 +54,7 @@ final class OwnerRecoveryRules {
     }
 
     /** The announcement that is still valid for this item; refuses if there is none. */
-    static CanonicalJson announced(EntryContext at, ItemName name, LedgerItem item) {
+    static CanonicalJson announced(EntryContext at, ItemReference name, LedgerItem item) {
         return at.state()
                 .value(key(name))
                 .filter(n -> n.whole("q") == item.ownerSequence())
@@ -62,11 +62,11 @@ final class OwnerRecoveryRules {
                         RefusalReason.STATE, "no recovery of item " + name + " is announced"));
     }
 
-    private static void onlyBrand(EntryContext at, ItemName item) {
+    private static void onlyBrand(EntryContext at, ItemReference item) {
         at.onlyBrand(at.known("batch." + item.batch()).text("brand"), "batch " + item.batch());
     }
 
-    private static String key(ItemName item) {
+    private static String key(ItemReference item) {
         return "recovery." + item;
     }
 }

@@ -2,15 +2,15 @@ package com.jitrace.chain.ledger;
 
 import static com.jitrace.chain.ledger.RuleViolationException.unless;
 
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.DisputeStatement;
 import com.jitrace.chain.entry.OwnerClaimStatement;
+import com.jitrace.chain.entry.OwnerKeyRecoveryNoticeStatement;
 import com.jitrace.chain.entry.OwnerRecoveryStatement;
 import com.jitrace.chain.entry.OwnerSignedStatement;
 import com.jitrace.chain.entry.OwnerTransferStatement;
 import com.jitrace.chain.entry.OwnershipStatement;
-import com.jitrace.chain.entry.RecoveryNoticeStatement;
 import com.jitrace.chain.entry.RefusalReason;
 import com.jitrace.chain.merkle.DomainSeparationTag;
 import com.jitrace.chain.merkle.Hash;
@@ -35,14 +35,14 @@ final class OwnershipRules {
         switch (ownership) {
             case OwnerClaimStatement claim -> {
                 AuthorisationRules.allow(
-                        at, claim.auth(), AuthorisedAct.CLAIM, LedgerItemStore.products(at, one), Optional.empty());
+                        at, claim.auth(), AuthorisableAct.CLAIM, LedgerItemStore.products(at, one), Optional.empty());
                 LedgerItemStore.change(at, one, item -> claimed(at, claim, item));
             }
             case OwnerTransferStatement transfer ->
                 LedgerItemStore.change(at, one, item -> transferred(at, transfer, item));
             case OwnerSignedStatement word -> LedgerItemStore.change(at, one, item -> said(at, word, item));
             case DisputeStatement step -> LedgerItemStore.change(at, one, item -> DisputeRules.decided(at, step, item));
-            case RecoveryNoticeStatement notice -> OwnerRecoveryRules.announce(at, notice);
+            case OwnerKeyRecoveryNoticeStatement notice -> OwnerRecoveryRules.announce(at, notice);
             case OwnerRecoveryStatement recovery -> OwnerRecoveryRules.recover(at, recovery);
         }
     }

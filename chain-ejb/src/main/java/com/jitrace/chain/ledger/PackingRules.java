@@ -3,7 +3,7 @@ package com.jitrace.chain.ledger;
 import static com.jitrace.chain.ledger.RuleViolationException.unless;
 
 import com.jitrace.chain.entry.ChainLimits;
-import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackGoodsStatement;
 import com.jitrace.chain.entry.PackingStatement;
 import com.jitrace.chain.entry.RefusalReason;
 import java.util.List;
@@ -25,7 +25,7 @@ final class PackingRules {
         at.inWindow(packing.details().at());
         SortedSet<String> products = new TreeSet<>(LedgerItemStore.products(at, contents.items()));
         units.forEach(unit -> products.addAll(unit.products()));
-        if (packing instanceof PackStatement) {
+        if (packing instanceof PackGoodsStatement) {
             known.ifPresent(unit -> products.addAll(unit.products()));
             AuthorisationRules.allow(at, packing, products);
             into(at, packing, known.orElse(LedgerUnit.fresh(packing.unit(), at.author())), units, products);

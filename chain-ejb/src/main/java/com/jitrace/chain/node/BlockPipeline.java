@@ -55,7 +55,7 @@ final class BlockPipeline implements AutoCloseable {
     private volatile boolean alone;
     private final Watcher watcher;
 
-    private final BlockComparison comparison;
+    private final LeaderBlockCrossCheck comparison;
     private final VoteTracker votes = new VoteTracker();
     private volatile Optional<Pending> pending = Optional.empty();
     private volatile Optional<String> haltReason = Optional.empty();
@@ -76,7 +76,7 @@ final class BlockPipeline implements AutoCloseable {
         this.alone = parts.peers().names().isEmpty();
         this.watcher = watcher;
 
-        this.comparison = new BlockComparison(identity.name());
+        this.comparison = new LeaderBlockCrossCheck(identity.name());
         this.shown = certified.tip();
     }
 
@@ -103,7 +103,9 @@ final class BlockPipeline implements AutoCloseable {
     }
 
     private Optional<String> unfitAlone() {
-        return alone ? new StartupCheck(blocks, identity).unfitAlone(tip().height(), setInForce()) : Optional.empty();
+        return alone
+                ? new StoredChainStartupCheck(blocks, identity).unfitAlone(tip().height(), setInForce())
+                : Optional.empty();
     }
 
     /** Handles a block that was written, and perhaps signed, but not certified when the node stopped. */
@@ -293,14 +295,14 @@ final class BlockPipeline implements AutoCloseable {
 
     /** Votes for the ordered block once a quorum has got it from the leader of this term. */
     synchronized void voteIfConfirmed(long term) throws IOException {
-        Optional<BlockComparison.Held> confirmed = comparison.confirmed(term, setInForce(), votes);
+        Optional<LeaderBlockCrossCheck.Held> confirmed = comparison.confirmed(term, setInForce(), votes);
         if (confirmed.isPresent()) {
             appendAndVote(
                     confirmed.get().block(), confirmed.get().proposal().body().bytes());
         }
     }
 
-    BlockComparison comparison() {
+    LeaderBlockCrossCheck comparison() {
         return comparison;
     }
 

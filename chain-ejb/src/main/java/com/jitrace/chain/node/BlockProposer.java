@@ -128,7 +128,7 @@ final class BlockProposer implements Runnable {
             return false;
         }
         // Others may have voted for what the former leader got ordered, without this node hearing of it.
-        Optional<BlockComparison.Held> held = chain.comparison().held();
+        Optional<LeaderBlockCrossCheck.Held> held = chain.comparison().held();
         return held.isPresent() ? proposed(held.get().proposal().body().bytes()) : produced();
     }
 

@@ -1,6 +1,6 @@
 package com.jitrace.chain.node;
 
-import com.jitrace.chain.gateway.NetworkState;
+import com.jitrace.chain.gateway.ChainNetworkStatus;
 import com.jitrace.chain.validator.SigningWatermark;
 import java.io.IOException;
 import java.util.Optional;
@@ -60,7 +60,7 @@ public interface BlockStore extends AutoCloseable {
     void drop() throws IOException;
 
     /** Free and total space of the disk that holds the blocks; empty if they are not on a disk. */
-    default Optional<NetworkState.Disk> disk() throws IOException {
+    default Optional<ChainNetworkStatus.Disk> disk() throws IOException {
         return Optional.empty();
     }
 

@@ -32,7 +32,7 @@ final class CertifiedChain {
     private static final System.Logger LOG = System.getLogger(CertifiedChain.class.getName());
 
     private final Genesis genesis;
-    private final StartupCheck belongings;
+    private final StoredChainStartupCheck belongings;
     private final BlockStore blocks;
     private final StateStore store;
     private final Ledger ledger;
@@ -49,7 +49,7 @@ final class CertifiedChain {
     /** @param known returns a batch that this node has already opened and verified */
     CertifiedChain(StoredChain parts, Ledger ledger, Function<SignedBatch, Optional<ParsedBatch>> known) {
         this.genesis = parts.genesis();
-        this.belongings = new StartupCheck(parts.blocks(), parts.identity());
+        this.belongings = new StoredChainStartupCheck(parts.blocks(), parts.identity());
         this.blocks = parts.blocks();
         this.store = parts.state();
         this.ledger = ledger;

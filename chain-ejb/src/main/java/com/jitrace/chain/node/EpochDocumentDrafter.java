@@ -8,7 +8,7 @@ import com.jitrace.chain.checkpoint.CheckpointText;
 import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.epoch.EpochDocument;
-import com.jitrace.chain.epoch.HeightSettlement;
+import com.jitrace.chain.epoch.StuckBlockSettlement;
 import com.jitrace.chain.epoch.ValidatorEpochReport;
 import com.jitrace.chain.ledger.ActiveValidators;
 import com.jitrace.chain.ledger.Ledger;
@@ -106,7 +106,7 @@ public final class EpochDocumentDrafter {
         String chain = archive.genesis().chainId();
         long height = tip.height() + 1;
         Optional<CheckpointText> below = height == 1 ? Optional.empty() : Optional.of(text(tip));
-        HeightSettlement settlement = new HeightSettlement(chain, voting.epoch(), height, voting.set(), below);
+        StuckBlockSettlement settlement = new StuckBlockSettlement(chain, voting.epoch(), height, voting.set(), below);
         Optional<String> fault = settlement.fault(reports);
         if (fault.isPresent()) {
             return new Refused(fault.get());

@@ -2,7 +2,7 @@ package com.jitrace.chain.node;
 
 import com.jitrace.chain.epoch.EpochDocument;
 import com.jitrace.chain.ledger.Ledger;
-import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.GovernanceOperatorSet;
 import com.jitrace.chain.signing.SecretKey;
 import java.util.Map;
 import java.util.Objects;
@@ -19,7 +19,7 @@ public final class EpochDocumentSigner {
      * @param keys by operator's name; keys that are not in force on the chain are not used
      */
     public static Approved approve(StoredChain archive, EpochDocument document, Map<String, SecretKey> keys) {
-        OperatorSet operators = Ledger.operators(archive.state().state());
+        GovernanceOperatorSet operators = Ledger.operators(archive.state().state());
         EpochDocument signed = document;
         int count = 0;
         for (Map.Entry<String, SecretKey> key : keys.entrySet()) {

@@ -21,10 +21,10 @@ import java.util.concurrent.ConcurrentHashMap;
 final class EquivocationStore {
     private static final System.Logger LOG = System.getLogger(EquivocationStore.class.getName());
 
-    private final EvidenceStore store;
+    private final EquivocationEvidenceStorage store;
     private final Map<String, Equivocation> known = new ConcurrentHashMap<>();
 
-    EquivocationStore(EvidenceStore store) {
+    EquivocationStore(EquivocationEvidenceStorage store) {
         this.store = store;
         try {
             store.kept().forEach(this::read);

@@ -1,6 +1,6 @@
 package com.jitrace.chain.node;
 
-import com.jitrace.chain.gateway.NetworkState;
+import com.jitrace.chain.gateway.ChainNetworkStatus;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -23,10 +23,10 @@ final class FinalityLatency {
         }
     }
 
-    synchronized Optional<NetworkState.Finality> median() {
+    synchronized Optional<ChainNetworkStatus.Finality> median() {
         int known = (int) Math.min(count, BLOCKS_MAX);
         long[] sorted = Arrays.copyOf(millis, known);
         Arrays.sort(sorted);
-        return known == 0 ? Optional.empty() : Optional.of(new NetworkState.Finality(sorted[known / 2], known));
+        return known == 0 ? Optional.empty() : Optional.of(new ChainNetworkStatus.Finality(sorted[known / 2], known));
     }
 }

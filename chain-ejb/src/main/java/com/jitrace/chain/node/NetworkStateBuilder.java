@@ -6,8 +6,8 @@ import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.entry.BlockHeader;
 import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.gateway.ChainNetworkStatus;
 import com.jitrace.chain.gateway.ChainStandstill;
-import com.jitrace.chain.gateway.NetworkState;
 import com.jitrace.chain.ledger.Ledger;
 import com.jitrace.chain.node.peer.PeerStates;
 import com.jitrace.chain.node.propose.PendingBatchPool;
@@ -52,13 +52,13 @@ final class NetworkStateBuilder {
         this.lags = lags;
     }
 
-    NetworkState now(Optional<ChainStandstill> stalled, Collection<Equivocation> lies) {
+    ChainNetworkStatus now(Optional<ChainStandstill> stalled, Collection<Equivocation> lies) {
         long now = parts.clock().millis();
         ChainTip tip = chain.tip();
         ValidatorSet set = chain.setInForce();
         Optional<Long> time = tip.height() == 0 ? Optional.empty() : Optional.of(tip.time());
         Optional<String> haltReason = chain.haltReason();
-        return new NetworkState(
+        return new ChainNetworkStatus(
                 parts.genesis().chainId(),
                 chain.epoch(),
                 tip.height(),
@@ -94,30 +94,30 @@ final class NetworkStateBuilder {
                 : Optional.of(new ChainStandstill.NobodyOrders());
     }
 
-    private List<NetworkState.Validator> validators(ValidatorSet set, ChainTip tip, long now) {
+    private List<ChainNetworkStatus.Validator> validators(ValidatorSet set, ChainTip tip, long now) {
         Map<String, PeerStates.Heard> heard = peers.heard();
         return set.validators().stream()
                 .map(v -> parts.identity().in(set)
                                 && v.name().equals(parts.identity().name())
-                        ? new NetworkState.Validator(
+                        ? new ChainNetworkStatus.Validator(
                                 v.name(), v.keyHash(), true, true, Optional.empty(), Optional.of(tip.height()))
                         : other(v, Optional.ofNullable(heard.get(v.name())), now))
                 .toList();
     }
 
-    private List<NetworkState.Follower> followers(ValidatorSet set, long now) {
+    private List<ChainNetworkStatus.Follower> followers(ValidatorSet set, long now) {
         return peers.heard().entrySet().stream()
                 .filter(peer -> set.named(peer.getKey()).isEmpty())
                 .filter(peer -> now - peer.getValue().at() <= PeerStates.SILENCE_MILLIS_MAX)
-                .map(peer -> new NetworkState.Follower(
+                .map(peer -> new ChainNetworkStatus.Follower(
                         peer.getKey(), peer.getValue().standing().height()))
                 .filter(peer -> peer.height() >= 0 && peer.height() <= ChainLimits.NUMBER_MAX)
                 .toList();
     }
 
-    private static NetworkState.Validator other(VerificationKey vkey, Optional<PeerStates.Heard> last, long now) {
+    private static ChainNetworkStatus.Validator other(VerificationKey vkey, Optional<PeerStates.Heard> last, long now) {
         Optional<Long> ago = last.map(h -> Math.max(0, now - h.at()));
-        return new NetworkState.Validator(
+        return new ChainNetworkStatus.Validator(
                 vkey.name(),
                 vkey.keyHash(),
                 false,
@@ -127,7 +127,7 @@ final class NetworkStateBuilder {
                 last.map(h -> h.standing().height()).filter(h -> h >= 0 && h <= ChainLimits.NUMBER_MAX));
     }
 
-    private Optional<NetworkState.Disk> disk() {
+    private Optional<ChainNetworkStatus.Disk> disk() {
         try {
             return parts.blocks().disk();
         } catch (IOException e) {
@@ -136,12 +136,12 @@ final class NetworkStateBuilder {
         }
     }
 
-    private NetworkState.Evidence evidence(Equivocation lie) {
+    private ChainNetworkStatus.Evidence evidence(Equivocation lie) {
         long size = CheckpointCertificate.parse(lie.first())
                 .orElseThrow()
                 .checkpoint()
                 .size();
-        return new NetworkState.Evidence(
+        return new ChainNetworkStatus.Evidence(
                 lie.vkey().name(),
                 lie.vkey().text(),
                 size,

@@ -14,9 +14,9 @@ import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.ChainHead;
+import com.jitrace.chain.gateway.ChainNetworkStatus;
 import com.jitrace.chain.gateway.ChainStandstill;
 import com.jitrace.chain.gateway.EntryProof;
-import com.jitrace.chain.gateway.NetworkState;
 import com.jitrace.chain.gateway.StateProof;
 import com.jitrace.chain.ledger.Ledger;
 import com.jitrace.chain.merkle.MerkleTiles;
@@ -54,7 +54,7 @@ public final class Node implements ChainGateway, AutoCloseable {
             Peers peers,
             InstantSource clock,
             EpochDocuments epochs,
-            EvidenceStore evidence) {
+            EquivocationEvidenceStorage evidence) {
         StoredChain archive() {
             return new StoredChain(genesis, epochs, identity, blocks, state);
         }
@@ -68,7 +68,16 @@ public final class Node implements ChainGateway, AutoCloseable {
                 BlockOrdering ordering,
                 Peers peers,
                 InstantSource clock) {
-            this(genesis, identity, blocks, state, ordering, peers, clock, EpochDocuments.NONE, EvidenceStore.memory());
+            this(
+                    genesis,
+                    identity,
+                    blocks,
+                    state,
+                    ordering,
+                    peers,
+                    clock,
+                    EpochDocuments.NONE,
+                    EquivocationEvidenceStorage.memory());
         }
 
         /** For a node without peers. */
@@ -294,7 +303,7 @@ public final class Node implements ChainGateway, AutoCloseable {
     }
 
     @Override
-    public NetworkState network() {
+    public ChainNetworkStatus network() {
         return overview.now(stalled(), equivocations.all());
     }
 

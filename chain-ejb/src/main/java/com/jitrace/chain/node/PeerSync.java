@@ -37,7 +37,7 @@ final class PeerSync implements Runnable, Peers.Listener {
     private final PeerVoteCollector votes;
     private final ShunnedLeaders shunned;
     private final FaultyLeaderDetector leader;
-    private final ProposalIntake proposals;
+    private final BlockProposalVoteDecider proposals;
     private final BlockCatchUp adoption;
 
     private volatile long toldAt = Long.MIN_VALUE / 2;
@@ -63,11 +63,11 @@ final class PeerSync implements Runnable, Peers.Listener {
         this.votes = new PeerVoteCollector(parts, chain, states, questions, this::tell);
         this.shunned = new ShunnedLeaders(self);
         this.leader = new FaultyLeaderDetector(parts, chain, pool, states, shunned);
-        this.proposals = new ProposalIntake(parts, chain, leader::failed);
+        this.proposals = new BlockProposalVoteDecider(parts, chain, leader::failed);
         this.adoption = new BlockCatchUp(chain, parts.blocks());
     }
 
-    ProposalIntake proposals() {
+    BlockProposalVoteDecider proposals() {
         return proposals;
     }
 

@@ -105,7 +105,7 @@ final class PeerVoteCollector {
                 .vote()
                 .flatMap(Vote::parse)
                 .map(Vote::text)
-                .or(() -> chain.comparison().held().map(BlockComparison.Held::text))
+                .or(() -> chain.comparison().held().map(LeaderBlockCrossCheck.Held::text))
                 .map(CheckpointText::text);
         return states.votes(chain.setInForce().names(), chain.tip().log().size()).stream()
                 .anyMatch(text -> !own.equals(Optional.of(text)));

@@ -1,7 +1,7 @@
 package com.jitrace.chain.node;
 
 import com.jitrace.chain.checkpoint.ValidatorSet;
-import com.jitrace.chain.gateway.NetworkState;
+import com.jitrace.chain.gateway.ChainNetworkStatus;
 import com.jitrace.chain.node.peer.PeerMessage;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -88,10 +88,10 @@ final class ShunnedLeaders {
         barredCount = 0;
     }
 
-    synchronized List<NetworkState.Shunned> history(long now) {
+    synchronized List<ChainNetworkStatus.Shunned> history(long now) {
         Set<String> barred = barred(now);
         return history.stream()
-                .map(out -> new NetworkState.Shunned(
+                .map(out -> new ChainNetworkStatus.Shunned(
                         out.complaint().leader(),
                         out.complaint().fault(),
                         out.at(),

@@ -46,12 +46,12 @@ public record ChainFolder(Path path) {
     }
 
     SecretKey voteKey() throws IOException {
-        return SeedFile.readOrCreate(VoteKeyFiles.first(path));
+        return KeySeedFile.readOrCreate(VoteKeyFiles.first(path));
     }
 
     /** This node's vote key for that epoch; created if there is none. */
     SecretKey voteKey(long epoch) throws IOException {
-        return SeedFile.readOrCreate(seed(epoch));
+        return KeySeedFile.readOrCreate(seed(epoch));
     }
 
     private Path seed(long epoch) {
@@ -80,7 +80,7 @@ public record ChainFolder(Path path) {
             return there.get();
         }
         NodeCertificate made = NodeCertificate.make(name, Instant.now());
-        SeedFile.writeSecret(tlsFile(), made.pem());
+        KeySeedFile.writeSecret(tlsFile(), made.pem());
         return made;
     }
 
@@ -89,16 +89,16 @@ public record ChainFolder(Path path) {
         List<SecretKey> keys = new ArrayList<>(VoteKeyFiles.of(path));
         for (EpochDocument document : epochs.documents()) {
             if (Files.exists(seed(document.epoch()))) {
-                keys.add(SeedFile.read(seed(document.epoch())));
+                keys.add(KeySeedFile.read(seed(document.epoch())));
             }
         }
-        SecretKey receiptKey = SeedFile.readOrCreate(path.resolve(KEYS).resolve("receipt.seed"));
+        SecretKey receiptKey = KeySeedFile.readOrCreate(path.resolve(KEYS).resolve("receipt.seed"));
         return new NodeIdentity(name(genesis), keys, receiptKey);
     }
 
     private String name(Genesis genesis) throws IOException {
-        if (NetworkAddresses.exists(path)) {
-            return NetworkAddresses.read(path).self();
+        if (ChainNodeAddresses.exists(path)) {
+            return ChainNodeAddresses.read(path).self();
         }
         SecretKey voteKey = voteKey();
         return genesis.validators().stream()

@@ -70,8 +70,8 @@ public final class ChainNode implements AutoCloseable {
         Genesis genesis = genesis(settings, folder, own.voteKey());
         EpochDocuments epochs = own.epochs(genesis);
         NodeIdentity identity = own.identity(genesis, epochs);
-        Optional<NetworkAddresses> network =
-                NetworkAddresses.exists(folder) ? Optional.of(NetworkAddresses.read(folder)) : Optional.empty();
+        Optional<ChainNodeAddresses> network =
+                ChainNodeAddresses.exists(folder) ? Optional.of(ChainNodeAddresses.read(folder)) : Optional.empty();
         Optional<MutualTls> tls = tls(own, network);
         // before Raft, whose threads would keep a process alive that cannot open its files
         SegmentBlockStore blocks =
@@ -91,7 +91,7 @@ public final class ChainNode implements AutoCloseable {
                                 "127.0.0.1:" + NetworkFolderCreator.freePorts(1).get(0)),
                 network.map(known -> founders(genesis, epochs, known)).orElse(Set.of(ALONE)),
                 tls,
-                network.flatMap(NetworkAddresses::listen)));
+                network.flatMap(ChainNodeAddresses::listen)));
         Peers peers = Peers.none();
         Optional<NetworkFileWatcher> neighbours = Optional.empty();
         if (network.isPresent()) {
@@ -117,7 +117,7 @@ public final class ChainNode implements AutoCloseable {
      * TLS with the certificates of the network; empty if the network has none. This node's own certificate must be the one that the network's
      * description names.
      */
-    private static Optional<MutualTls> tls(ChainFolder own, Optional<NetworkAddresses> network) throws IOException {
+    private static Optional<MutualTls> tls(ChainFolder own, Optional<ChainNodeAddresses> network) throws IOException {
         if (network.isEmpty() || network.get().certificates().isEmpty()) {
             return Optional.empty();
         }
@@ -134,7 +134,7 @@ public final class ChainNode implements AutoCloseable {
     }
 
     /** The validators with which the Raft group of the present epoch began. A node that is the last of its network begins one by itself. */
-    private static Set<String> founders(Genesis genesis, EpochDocuments epochs, NetworkAddresses network) {
+    private static Set<String> founders(Genesis genesis, EpochDocuments epochs, ChainNodeAddresses network) {
         if (network.nodes().size() == 1) {
             return Set.of(network.self());
         }
@@ -154,7 +154,7 @@ public final class ChainNode implements AutoCloseable {
         }
         List<Genesis.Operator> operators = new ArrayList<>();
         for (int i = 1; i <= settings.operators(); i++) {
-            SecretKey key = SeedFile.readOrCreate(settings.operatorsFolder().resolve(OPERATOR + i + ".seed"));
+            SecretKey key = KeySeedFile.readOrCreate(settings.operatorsFolder().resolve(OPERATOR + i + ".seed"));
             operators.add(new Genesis.Operator(OPERATOR + i, key.publicKey()));
         }
         Genesis genesis = new Genesis(

@@ -78,15 +78,15 @@ public final class ChainRestorer {
     }
 
     private List<String> nodesElsewhere() throws IOException {
-        if (!NetworkAddresses.exists(home.resolve("chain"))) {
+        if (!ChainNodeAddresses.exists(home.resolve("chain"))) {
             return List.of();
         }
         Set<String> here = new HashSet<>();
         for (Path one : homes) {
-            here.add(NetworkAddresses.read(one.resolve("chain")).self());
+            here.add(ChainNodeAddresses.read(one.resolve("chain")).self());
         }
-        return NetworkAddresses.read(home.resolve("chain")).nodes().stream()
-                .map(NetworkAddresses.Place::name)
+        return ChainNodeAddresses.read(home.resolve("chain")).nodes().stream()
+                .map(ChainNodeAddresses.Place::name)
                 .filter(name -> !here.contains(name))
                 .toList();
     }
@@ -135,21 +135,21 @@ public final class ChainRestorer {
 
     /** New ports, because the network from which the copy was taken may still run on this machine. */
     private void choosePorts() throws IOException {
-        if (!NetworkAddresses.exists(home.resolve("chain"))) {
+        if (!ChainNodeAddresses.exists(home.resolve("chain"))) {
             return;
         }
         List<Integer> ports = NetworkFolderCreator.freePorts(2 * homes.size());
-        List<NetworkAddresses.Place> places = new ArrayList<>();
+        List<ChainNodeAddresses.Place> places = new ArrayList<>();
         for (Path one : homes) {
-            NetworkAddresses.Place old =
-                    NetworkAddresses.read(one.resolve("chain")).here();
+            ChainNodeAddresses.Place old =
+                    ChainNodeAddresses.read(one.resolve("chain")).here();
             int at = 2 * places.size();
-            places.add(new NetworkAddresses.Place(
+            places.add(new ChainNodeAddresses.Place(
                     old.name(), old.host(), ports.get(at), ports.get(at + 1), old.certificate()));
         }
         for (Path one : homes) {
-            NetworkAddresses known = NetworkAddresses.read(one.resolve("chain"));
-            new NetworkAddresses(known.self(), places, known.listen()).write(one.resolve("chain"));
+            ChainNodeAddresses known = ChainNodeAddresses.read(one.resolve("chain"));
+            new ChainNodeAddresses(known.self(), places, known.listen()).write(one.resolve("chain"));
         }
     }
 
@@ -199,7 +199,7 @@ public final class ChainRestorer {
                 for (Path file : files.toList()) {
                     String name = String.valueOf(file.getFileName());
                     if (name.endsWith(SEED)) {
-                        keys.put(name.substring(0, name.length() - SEED.length()), SeedFile.read(file));
+                        keys.put(name.substring(0, name.length() - SEED.length()), KeySeedFile.read(file));
                     }
                 }
             }

@@ -46,20 +46,21 @@ public final class MemberFolderCreator {
         }
         Path member = memberHome.resolve("chain");
         Genesis genesis = Genesis.parse(Files.readAllBytes(member.resolve("genesis.json")));
-        NetworkAddresses known =
-                NetworkAddresses.exists(member) ? NetworkAddresses.read(member) : SingleNodeUpgrade.open(memberHome);
+        ChainNodeAddresses known = ChainNodeAddresses.exists(member)
+                ? ChainNodeAddresses.read(member)
+                : SingleNodeUpgrade.open(memberHome);
         int number = genesis.validators().size() + 1;
         while (known.orderPorts().containsKey(name(number, genesis))) {
             number++;
         }
         String name = name(number, genesis);
-        SecretKey vote = SeedFile.readOrCreate(VoteKeyFiles.first(folder));
+        SecretKey vote = KeySeedFile.readOrCreate(VoteKeyFiles.first(folder));
         List<Integer> ports = NetworkFolderCreator.freePorts(
                 2,
                 known.nodes().stream()
                         .flatMap(node -> Stream.of(node.order(), node.peer()))
                         .collect(Collectors.toSet()));
-        NetworkAddresses.Place place = new NetworkAddresses.Place(
+        ChainNodeAddresses.Place place = new ChainNodeAddresses.Place(
                 name,
                 LOOPBACK,
                 ports.get(0),
@@ -87,8 +88,8 @@ public final class MemberFolderCreator {
 
     /** The name of this chain folder's node in its network; empty if it has no peers. */
     public static Optional<String> nameIn(Path chainFolder) throws IOException {
-        return NetworkAddresses.exists(chainFolder)
-                ? Optional.of(NetworkAddresses.read(chainFolder).self())
+        return ChainNodeAddresses.exists(chainFolder)
+                ? Optional.of(ChainNodeAddresses.read(chainFolder).self())
                 : Optional.empty();
     }
 
@@ -106,8 +107,8 @@ public final class MemberFolderCreator {
     public static void tell(Path home, String name, String host, int order, int peer, Optional<String> certificate)
             throws IOException {
         Path folder = home.resolve("chain");
-        NetworkAddresses known = NetworkAddresses.read(folder);
-        known.with(new NetworkAddresses.Place(
+        ChainNodeAddresses known = ChainNodeAddresses.read(folder);
+        known.with(new ChainNodeAddresses.Place(
                         name,
                         host,
                         order,
@@ -126,14 +127,14 @@ public final class MemberFolderCreator {
      */
     public static void listen(Path home, Optional<String> address) throws IOException {
         Path folder = home.resolve("chain");
-        NetworkAddresses.read(folder).listening(address).write(folder);
+        ChainNodeAddresses.read(folder).listening(address).write(folder);
     }
 
     /** Returns the node's certificate for the other nodes, DER in base64; creates it if there is none. */
     public static String certificate(Path home) throws IOException {
         Path folder = home.resolve("chain");
         return new ChainFolder(folder)
-                .certificate(NetworkAddresses.read(folder).self())
+                .certificate(ChainNodeAddresses.read(folder).self())
                 .text();
     }
 
@@ -144,11 +145,11 @@ public final class MemberFolderCreator {
      */
     public static void secure(Path home, Map<String, String> certificates) throws IOException {
         Path folder = home.resolve("chain");
-        NetworkAddresses known = NetworkAddresses.read(folder);
-        new NetworkAddresses(
+        ChainNodeAddresses known = ChainNodeAddresses.read(folder);
+        new ChainNodeAddresses(
                         known.self(),
                         known.nodes().stream()
-                                .map(n -> new NetworkAddresses.Place(
+                                .map(n -> new ChainNodeAddresses.Place(
                                         n.name(),
                                         n.host(),
                                         n.order(),
@@ -164,7 +165,7 @@ public final class MemberFolderCreator {
     /** Removes another node that will not come back from a node's network. */
     public static void forget(Path home, String name) throws IOException {
         Path folder = home.resolve("chain");
-        NetworkAddresses known = NetworkAddresses.read(folder);
+        ChainNodeAddresses known = ChainNodeAddresses.read(folder);
         if (name.equals(known.self())) {
             throw new IOException("a node does not forget itself: " + name);
         } else if (!known.orderPorts().containsKey(name)) {
@@ -177,7 +178,7 @@ public final class MemberFolderCreator {
     /** Adds a vote key to a node. After its next start the node votes with this key as soon as the validator set contains it. */
     public static VerificationKey nextKey(Path home) throws IOException {
         Path folder = home.resolve("chain");
-        String name = NetworkAddresses.read(folder).self();
+        String name = ChainNodeAddresses.read(folder).self();
         return new VerificationKey(name, VoteKeyFiles.addTo(folder).publicKey());
     }
 }

@@ -25,11 +25,11 @@ final class NetworkFileWatcher implements AutoCloseable {
         thread.setDaemon(true);
         return thread;
     });
-    private NetworkAddresses known;
+    private ChainNodeAddresses known;
     private boolean unreadable;
 
     NetworkFileWatcher(
-            Path folder, NetworkAddresses known, Optional<MutualTls> tls, TcpPeers peers, RatisOrdering ordering) {
+            Path folder, ChainNodeAddresses known, Optional<MutualTls> tls, TcpPeers peers, RatisOrdering ordering) {
         this.folder = folder;
         this.known = known;
         this.tls = tls;
@@ -43,7 +43,7 @@ final class NetworkFileWatcher implements AutoCloseable {
 
     private void read() {
         try {
-            NetworkAddresses now = NetworkAddresses.read(folder);
+            ChainNodeAddresses now = ChainNodeAddresses.read(folder);
             unreadable = false;
             if (!now.equals(known) && now.self().equals(known.self())) {
                 LOG.log(

@@ -37,25 +37,25 @@ public final class NetworkFolderCreator {
         List<Genesis.Operator> keys = new ArrayList<>();
         for (int i = 1; i <= operators; i++) {
             SecretKey key =
-                    SeedFile.readOrCreate(homes.get(0).resolve("operators").resolve("op" + i + ".seed"));
+                    KeySeedFile.readOrCreate(homes.get(0).resolve("operators").resolve("op" + i + ".seed"));
             keys.add(new Genesis.Operator("op" + i, key.publicKey()));
         }
         List<VerificationKey> validators = new ArrayList<>();
         for (int i = 0; i < homes.size(); i++) {
             Path folder = homes.get(i).resolve("chain");
-            SecretKey vote = SeedFile.readOrCreate(VoteKeyFiles.first(folder));
+            SecretKey vote = KeySeedFile.readOrCreate(VoteKeyFiles.first(folder));
             validators.add(new VerificationKey("v" + (i + 1) + "." + origin, vote.publicKey()));
         }
         Genesis genesis = new Genesis(0, origin, keys, operators / 2 + 1, new ValidatorSet(validators));
         refuseOthers(homes, genesis);
         List<Integer> ports = freePorts(2 * homes.size());
-        List<NetworkAddresses.Place> places = new ArrayList<>();
+        List<ChainNodeAddresses.Place> places = new ArrayList<>();
         for (int i = 0; i < homes.size(); i++) {
-            places.add(new NetworkAddresses.Place(validators.get(i).name(), ports.get(2 * i), ports.get(2 * i + 1)));
+            places.add(new ChainNodeAddresses.Place(validators.get(i).name(), ports.get(2 * i), ports.get(2 * i + 1)));
         }
         for (int i = homes.size() - 1; i >= 0; i--) {
             Path folder = homes.get(i).resolve("chain");
-            new NetworkAddresses(validators.get(i).name(), places).write(folder);
+            new ChainNodeAddresses(validators.get(i).name(), places).write(folder);
             AtomicFileWriter.write(
                     folder.resolve("genesis.json.next"), genesis.canonical(), folder.resolve("genesis.json"));
         }

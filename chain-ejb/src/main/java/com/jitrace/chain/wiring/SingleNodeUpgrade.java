@@ -20,7 +20,7 @@ final class SingleNodeUpgrade {
      *
      * @param home data folder of the stopped node
      */
-    static NetworkAddresses open(Path home) throws IOException {
+    static ChainNodeAddresses open(Path home) throws IOException {
         Path folder = home.resolve("chain");
         try (StoppedNodeFolder node = StoppedNodeFolder.open(home)) {
             BlockStore blocks = node.archive().blocks();
@@ -35,8 +35,8 @@ final class SingleNodeUpgrade {
             }
             List<Integer> ports = NetworkFolderCreator.freePorts(2);
             String name = node.archive().identity().name();
-            NetworkAddresses network =
-                    new NetworkAddresses(name, List.of(new NetworkAddresses.Place(name, ports.get(0), ports.get(1))));
+            ChainNodeAddresses network = new ChainNodeAddresses(
+                    name, List.of(new ChainNodeAddresses.Place(name, ports.get(0), ports.get(1))));
             network.write(folder);
             return network;
         }

@@ -21,14 +21,14 @@ final class VoteKeyFiles {
 
     /** All vote keys; the first one is created if there is none. */
     static List<SecretKey> of(Path chainFolder) throws IOException {
-        List<SecretKey> keys = new ArrayList<>(List.of(SeedFile.readOrCreate(first(chainFolder))));
+        List<SecretKey> keys = new ArrayList<>(List.of(KeySeedFile.readOrCreate(first(chainFolder))));
         while (Files.exists(file(chainFolder, keys.size() + 1))) {
-            keys.add(SeedFile.read(file(chainFolder, keys.size() + 1)));
+            keys.add(KeySeedFile.read(file(chainFolder, keys.size() + 1)));
         }
         return keys;
     }
 
     static SecretKey addTo(Path chainFolder) throws IOException {
-        return SeedFile.readOrCreate(file(chainFolder, of(chainFolder).size() + 1));
+        return KeySeedFile.readOrCreate(file(chainFolder, of(chainFolder).size() + 1));
     }
 }

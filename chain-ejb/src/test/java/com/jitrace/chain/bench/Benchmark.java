@@ -8,8 +8,8 @@ import com.jitrace.chain.gateway.BatchOutcome;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.signing.SignedBatch;
 import com.jitrace.chain.wiring.ChainNode;
+import com.jitrace.chain.wiring.KeySeedFile;
 import com.jitrace.chain.wiring.NodeSettings;
-import com.jitrace.chain.wiring.SeedFile;
 import com.jitrace.rules.Ratio;
 import java.io.IOException;
 import java.net.URI;
@@ -46,7 +46,7 @@ public final class Benchmark {
         this.node = node;
         this.client = new Client(node);
         this.cpuNanos = cpuNanos;
-        this.load = new Load(node, SeedFile.read(home.resolve("operators/op1.seed")));
+        this.load = new Load(node, KeySeedFile.read(home.resolve("operators/op1.seed")));
     }
 
     /**

@@ -4,8 +4,8 @@ import com.jitrace.chain.entry.BlockHeader;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.signing.SignedBatch;
 import com.jitrace.chain.wiring.ChainNode;
+import com.jitrace.chain.wiring.KeySeedFile;
 import com.jitrace.chain.wiring.NodeSettings;
-import com.jitrace.chain.wiring.SeedFile;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +23,8 @@ public final class Driven {
     /** @param arguments the validator's home, the chain's name, an operator's seed file, and the first item that this client moves */
     public static void main(String[] arguments) throws Exception {
         try (ChainNode opened = ChainNode.open(new NodeSettings(Path.of(arguments[0]), arguments[1], false))) {
-            Load load = new Load(opened.node(), SeedFile.read(Path.of(arguments[2])), Integer.parseInt(arguments[3]));
+            Load load =
+                    new Load(opened.node(), KeySeedFile.read(Path.of(arguments[2])), Integer.parseInt(arguments[3]));
             opened.node().awaitBlockAfter(0, Beside.WAIT_MILLIS_MAX);
             obey(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII)), opened.node(), load);
         }

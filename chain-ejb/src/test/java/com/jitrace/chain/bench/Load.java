@@ -1,12 +1,12 @@
 package com.jitrace.chain.bench;
 
+import com.jitrace.chain.entry.CodeLicenceStatement;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.EventPlace;
 import com.jitrace.chain.entry.GovernanceStatement;
 import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.IssueCodesStatement;
-import com.jitrace.chain.entry.LicenceStatement;
 import com.jitrace.chain.entry.NewPartyStatement;
 import com.jitrace.chain.entry.ProductStatement;
 import com.jitrace.chain.entry.ReleaseStatement;
@@ -17,7 +17,7 @@ import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.GovernanceOperatorSet;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
 import java.nio.charset.StandardCharsets;
@@ -66,7 +66,7 @@ final class Load {
     }
 
     private Statement approved(GovernanceStatement statement) {
-        return OperatorSet.sign(statement, gateway.genesis().chainId(), "op1", operator);
+        return GovernanceOperatorSet.sign(statement, gateway.genesis().chainId(), "op1", operator);
     }
 
     private SignedBatch sign(String author, List<Statement> statements) {
@@ -107,7 +107,7 @@ final class Load {
                     brand,
                     List.of(
                             approved(NewPartyStatement.brand(id(brand), brand, List.of(), id(brand + " key"), pub)),
-                            approved(new LicenceStatement(List.of(), licence, id(brand), ITEMS, until)),
+                            approved(new CodeLicenceStatement(List.of(), licence, id(brand), ITEMS, until)),
                             new ProductStatement(product, Optional.empty(), Optional.empty(), hash),
                             new IssueCodesStatement(ref(i), id(brand), ITEMS, licence, product, hash))));
             for (int first = 0; first < ITEMS; first += ENTRY_ITEMS) {

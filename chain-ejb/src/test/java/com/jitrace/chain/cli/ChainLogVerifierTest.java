@@ -18,7 +18,7 @@ import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.merkle.MerkleLogTree;
 import com.jitrace.chain.proof.FileSet;
-import com.jitrace.chain.proof.TiledLog;
+import com.jitrace.chain.proof.TiledLogReader;
 import com.jitrace.chain.wiring.ChainNode;
 import com.jitrace.chain.wiring.NodeSettings;
 import java.io.ByteArrayOutputStream;
@@ -92,14 +92,14 @@ class ChainLogVerifierTest {
             Map<String, byte[]> kept = new HashMap<>();
             FileSet files = path -> Optional.of(kept.computeIfAbsent(
                     path, any -> reads.answer("GET", path, "").body()));
-            TiledLog log = new TiledLog(files, id);
+            TiledLogReader log = new TiledLogReader(files, id);
             for (long size :
                     List.of(1L, 7L, 255L, 256L, 257L, 512L, log.checkpoint().size())) {
                 assertThat(log.rootAt(size)).isEqualTo(log.read(size, leaves -> {}));
             }
 
             files.read("/chain/tile/0/000")[0] ^= 1;
-            assertThatThrownBy(() -> new TiledLog(files, id).rootAt(7))
+            assertThatThrownBy(() -> new TiledLogReader(files, id).rootAt(7))
                     .hasMessageContaining("do not lead to the checkpoint");
         }
     }

@@ -68,7 +68,7 @@ class ClosedChainTest {
     private static String auditors(int exitCode, String... words) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
-        assertThat(AuditorCommand.run(
+        assertThat(AuditorAdmissionCommand.run(
                         Stream.concat(Stream.of(home.toString()), Stream.of(words))
                                 .toList(),
                         out,

@@ -36,7 +36,7 @@ class CopyCommandsIT {
     private int run(Object... words) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        int code = ChainCopyCommands.run(
+        int code = ChainExtentAndRenewCommands.run(
                         Arrays.stream(words).map(String::valueOf).toList(),
                         new PrintStream(out, true, StandardCharsets.UTF_8),
                         new PrintStream(errors, true, StandardCharsets.UTF_8))

@@ -20,7 +20,7 @@ import com.jitrace.chain.entry.CommissionStatement;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.IndexRanges;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.Json;
 import com.jitrace.chain.entry.LogEntry;
 import com.jitrace.chain.entry.ProductStatement;
@@ -94,7 +94,7 @@ class DossierVerifierTest {
                 new CommissionStatement(
                         one(1), Optional.empty(), EventDetails.none().withDoc(commitment)),
                 new AssembleStatement(
-                        new ItemName(REF, 0),
+                        new ItemReference(REF, 0),
                         new AssemblyStatement.Parts(List.of(new BatchItems(REF, IndexRanges.of(1, 1))), List.of()),
                         EventDetails.none()));
         List<byte[]> leaves = new ArrayList<>(List.of(new byte[] {1}));

@@ -9,13 +9,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.adapter.http.ChainHttpApi;
 import com.jitrace.chain.adapter.http.HttpAnswer;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.CodeLicenceStatement;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.EventPlace;
 import com.jitrace.chain.entry.IndexRanges;
-import com.jitrace.chain.entry.LicenceStatement;
 import com.jitrace.chain.entry.ReceiveStatement;
 import com.jitrace.chain.entry.ReleaseStatement;
 import com.jitrace.chain.entry.ShipStatement;
@@ -88,8 +88,8 @@ class PalletIT {
     }
 
     private void play(SmallChain chain) throws InterruptedException {
-        LicenceStatement licence =
-                new LicenceStatement(List.of(), LICENCE, BRAND, CODES, System.currentTimeMillis() + 9_000_000_000L);
+        CodeLicenceStatement licence =
+                new CodeLicenceStatement(List.of(), LICENCE, BRAND, CODES, System.currentTimeMillis() + 9_000_000_000L);
         step("brand", chain.allowed("brand", chain.approved(party("brand"))));
         step("shop", chain.allowed("shop", chain.approved(party("shop"))));
         step(
@@ -98,7 +98,7 @@ class PalletIT {
                         "brand",
                         chain.approved(licence),
                         World.product(),
-                        World.auth(World.AUTH_SHOP, SHOP, AuthorisedAct.RECEIVE)));
+                        World.auth(World.AUTH_SHOP, SHOP, AuthorisableAct.RECEIVE)));
         step("issue 10,000,000 codes", chain.allowed("brand", World.issue(REF, CODES)));
         List<EventGoods> pallet = List.of(World.items(PALLET_FIRST, PALLET_FIRST + PALLET - 1));
         move(chain, "contiguous pallet of 10,000", pallet);

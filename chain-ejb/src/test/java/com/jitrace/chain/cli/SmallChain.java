@@ -8,10 +8,10 @@ import static com.jitrace.chain.ledger.World.id;
 import static com.jitrace.chain.ledger.World.key;
 import static com.jitrace.chain.ledger.World.party;
 
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
+import com.jitrace.chain.entry.CodeLicenceStatement;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.GovernanceStatement;
-import com.jitrace.chain.entry.LicenceStatement;
 import com.jitrace.chain.entry.ReleaseStatement;
 import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
@@ -20,10 +20,10 @@ import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.GovernanceOperatorSet;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
-import com.jitrace.chain.wiring.SeedFile;
+import com.jitrace.chain.wiring.KeySeedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ final class SmallChain {
 
     SmallChain(Node node, Path home) throws IOException {
         this.node = node;
-        this.operator = SeedFile.read(home.resolve("operators/op1.seed"));
+        this.operator = KeySeedFile.read(home.resolve("operators/op1.seed"));
     }
 
     private SignedBatch batch(String author, List<Statement> statements) {
@@ -55,7 +55,7 @@ final class SmallChain {
     }
 
     Statement approved(GovernanceStatement statement) {
-        return OperatorSet.sign(statement, node.genesis().chainId(), "op1", operator);
+        return GovernanceOperatorSet.sign(statement, node.genesis().chainId(), "op1", operator);
     }
 
     private void await(String batchId) throws InterruptedException {
@@ -83,13 +83,13 @@ final class SmallChain {
 
     /** A brand with 1,000 codes: most are released, some are on their way to a shop. */
     void begin() throws InterruptedException {
-        LicenceStatement licence =
-                new LicenceStatement(List.of(), LICENCE, BRAND, 2_000, System.currentTimeMillis() + 9_000_000_000L);
+        CodeLicenceStatement licence =
+                new CodeLicenceStatement(List.of(), LICENCE, BRAND, 2_000, System.currentTimeMillis() + 9_000_000_000L);
         allowed("brand", approved(party("brand")));
         allowed("shop", approved(party("shop")));
         allowed("brand", approved(licence), World.product(), World.issue(REF, 1_000));
         allowed("brand", new ReleaseStatement(World.items(0, 899), Optional.empty(), EventDetails.none()));
-        allowed("brand", World.auth(World.AUTH_SHOP, SHOP, AuthorisedAct.RECEIVE, AuthorisedAct.SELL));
+        allowed("brand", World.auth(World.AUTH_SHOP, SHOP, AuthorisableAct.RECEIVE, AuthorisableAct.SELL));
         allowed("brand", new ShipStatement(World.items(17, 23), SHOP, EventDetails.none()));
     }
 

@@ -18,12 +18,12 @@ import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.node.StateStore;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.GovernanceOperatorSet;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
 import com.jitrace.chain.wiring.ChainNode;
+import com.jitrace.chain.wiring.KeySeedFile;
 import com.jitrace.chain.wiring.NodeSettings;
-import com.jitrace.chain.wiring.SeedFile;
 import com.sun.net.httpserver.HttpServer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -67,7 +67,7 @@ class VerifyIT {
 
     /** 300 parties in as many batches; this fills more than one tile. */
     private void fill(Node node) throws IOException, InterruptedException {
-        SecretKey operator = SeedFile.read(home.resolve("operators/op1.seed"));
+        SecretKey operator = KeySeedFile.read(home.resolve("operators/op1.seed"));
         SignedBatch last = new SignedBatch(new byte[0], List.of());
         for (int i = 0; i < 150; i++) {
             String name = "party " + i;
@@ -75,7 +75,8 @@ class VerifyIT {
                     .sign(
                             id("nonce" + i),
                             System.currentTimeMillis() + 300_000,
-                            List.of(OperatorSet.sign(party(name), node.genesis().chainId(), "op1", operator)));
+                            List.of(GovernanceOperatorSet.sign(
+                                    party(name), node.genesis().chainId(), "op1", operator)));
             node.submit(last);
         }
         while (!(node.outcome(last.batchId()) instanceof BatchOutcome.Final)) {
@@ -156,7 +157,7 @@ class VerifyIT {
                     .orElseThrow();
             CheckpointText other = new CheckpointText(
                     own.checkpoint().origin(), own.checkpoint().size(), Hash.ZERO);
-            SecretKey vote = SeedFile.read(home.resolve("chain/keys/vote.seed"));
+            SecretKey vote = KeySeedFile.read(home.resolve("chain/keys/vote.seed"));
             String name = own.lines().get(0).name();
             String lie =
                     new CheckpointCertificate(other, List.of(NoteSignatureLine.sign(other.text(), name, vote))).note();

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.adapter.http.ChainHttpApi;
 import com.jitrace.chain.adapter.http.StandaloneHttpServer;
+import com.jitrace.chain.entry.CodeLicenceStatement;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventPlace;
-import com.jitrace.chain.entry.LicenceStatement;
 import com.jitrace.chain.entry.ReleaseStatement;
 import com.jitrace.chain.entry.SellStatement;
 import com.jitrace.chain.ledger.World;
@@ -45,7 +45,7 @@ class VerifySpeedIT {
 
     private static void sell(SmallChain chain) throws InterruptedException {
         chain.allowed("brand", chain.approved(World.party("brand")));
-        LicenceStatement licence = new LicenceStatement(
+        CodeLicenceStatement licence = new CodeLicenceStatement(
                 List.of(),
                 World.LICENCE,
                 World.BRAND,

@@ -44,7 +44,7 @@ class StatementTest {
                 new OwnKeyChangeStatement(ID, Optional.of(PUB), 1, false),
                 new OwnKeyChangeStatement(ID, Optional.empty(), 2, true),
                 new CountersignStatement(ID, 7, SIG),
-                new LicenceStatement(approvals, ID, ID, 1000, 5),
+                new CodeLicenceStatement(approvals, ID, ID, 1000, 5),
                 new ProductStatement(ID, Optional.of(HASH), Optional.of(HASH), HASH),
                 new ProductStatement(ID, Optional.empty(), Optional.empty(), HASH),
                 new LotStatement(ID, ID, Optional.of(HASH)),
@@ -53,13 +53,13 @@ class StatementTest {
                         ID,
                         List.of("*"),
                         List.of("FR", "IT-25"),
-                        List.of(AuthorisedAct.RECEIVE, AuthorisedAct.SELL),
+                        List.of(AuthorisableAct.RECEIVE, AuthorisableAct.SELL),
                         1,
                         2,
                         Optional.of(ID)),
-                new RevokeStatement(ID),
+                new RevokeAuthorisationStatement(ID),
                 new AdmitStatement(ID, HASH, ID, PUB, Optional.of(ID)),
-                new NoteStatement(HASH),
+                new DocumentCommitmentStatement(HASH),
                 new AssignLotStatement(GOODS, ID, EventDetails.none()),
                 new ShipStatement(GOODS, ID, Optional.of(OTHER), EventDetails.none()),
                 new IssueCodesStatement("7F3KQ", ID, 10_000_000, ID, ID, HASH),
@@ -70,32 +70,32 @@ class StatementTest {
                 new ReturnStatement(GOODS, DETAILS),
                 new CancelStatement(GOODS, EventDetails.none()),
                 new ObserveStatement(GOODS, "inspection", DETAILS),
-                new OwnerClaimStatement(new ItemName("7F3KQ", 12), Optional.of(ID), PUB, SIG),
+                new OwnerClaimStatement(new ItemReference("7F3KQ", 12), Optional.of(ID), PUB, SIG),
                 new OwnerTransferStatement(
-                        new ItemName("7F3KQ", 0),
+                        new ItemReference("7F3KQ", 0),
                         PUB,
                         new OwnerTransferStatement.Offer(PUB, 7, SIG),
                         new OwnerTransferStatement.Accept(SIG, SIG)),
-                new OwnerSignedStatement(OwnerSignedStatement.Kind.STOLEN, new ItemName("7F3KQ", 1), SIG),
-                new OwnerSignedStatement(OwnerSignedStatement.Kind.FOUND, new ItemName("7F3KQ", 1), SIG),
-                new OwnerSignedStatement(OwnerSignedStatement.Kind.WITHDRAW, new ItemName("7F3KQ", 1), SIG),
-                new OwnerSignedStatement(OwnerSignedStatement.Kind.RENOUNCE, new ItemName("7F3KQ", 1), SIG),
-                new OwnerSignedStatement(OwnerSignedStatement.Kind.VETO, new ItemName("7F3KQ", 1), SIG),
-                new RecoveryNoticeStatement(new ItemName("7F3KQ", 1), PUB, Optional.of(HASH)),
-                new OwnerRecoveryStatement(new ItemName("7F3KQ", 1), PUB, SIG),
-                new DisputeStatement(DisputeStatement.Kind.DISPUTE, new ItemName("7F3KQ", 1)),
-                new DisputeStatement(DisputeStatement.Kind.UPHOLD, new ItemName("7F3KQ", 1)),
-                new DisputeStatement(DisputeStatement.Kind.VOID, new ItemName("7F3KQ", 1)),
+                new OwnerSignedStatement(OwnerSignedStatement.Kind.STOLEN, new ItemReference("7F3KQ", 1), SIG),
+                new OwnerSignedStatement(OwnerSignedStatement.Kind.FOUND, new ItemReference("7F3KQ", 1), SIG),
+                new OwnerSignedStatement(OwnerSignedStatement.Kind.WITHDRAW, new ItemReference("7F3KQ", 1), SIG),
+                new OwnerSignedStatement(OwnerSignedStatement.Kind.RENOUNCE, new ItemReference("7F3KQ", 1), SIG),
+                new OwnerSignedStatement(OwnerSignedStatement.Kind.VETO, new ItemReference("7F3KQ", 1), SIG),
+                new OwnerKeyRecoveryNoticeStatement(new ItemReference("7F3KQ", 1), PUB, Optional.of(HASH)),
+                new OwnerRecoveryStatement(new ItemReference("7F3KQ", 1), PUB, SIG),
+                new DisputeStatement(DisputeStatement.Kind.DISPUTE, new ItemReference("7F3KQ", 1)),
+                new DisputeStatement(DisputeStatement.Kind.UPHOLD, new ItemReference("7F3KQ", 1)),
+                new DisputeStatement(DisputeStatement.Kind.VOID, new ItemReference("7F3KQ", 1)),
                 new CommissionStatement(GOODS, Optional.of(ID), DETAILS),
                 new DestroyStatement(GOODS, DETAILS),
                 new ShipStatement(EventGoods.unit(ID), ID, DETAILS),
                 new ObserveStatement(EventGoods.unit(ID), "inspection", DETAILS),
-                new CorrectStatement(GOODS, new EntryName(HASH, 0), DETAILS),
-                new PackStatement(
+                new CorrectStatement(GOODS, new ChainEntryReference(HASH, 0), DETAILS),
+                new PackGoodsStatement(
                         ID, new PackingStatement.Contents(((EventGoods.Loose) GOODS).items(), List.of(OTHER)), DETAILS),
                 new UnpackStatement(ID, PackingStatement.Contents.of(OTHER), DETAILS),
-                new AssembleStatement(new ItemName("7F3KQ", 99), PARTS, DETAILS),
-                new DisassembleStatement(new ItemName("7F3KQ", 99), PARTS, DETAILS),
+                new AssembleStatement(new ItemReference("7F3KQ", 99), PARTS, DETAILS),
+                new DisassembleStatement(new ItemReference("7F3KQ", 99), PARTS, DETAILS),
                 new CountedPartsStatement(ID, CountedPartsStatement.Flow.IN, 5, Optional.empty(), DETAILS),
                 new CountedPartsStatement(
                         ID, CountedPartsStatement.Flow.OVER, ChainLimits.NUMBER_MAX, Optional.of(OTHER), DETAILS),
@@ -150,11 +150,11 @@ class StatementTest {
 
     @Test
     void whatOperatorsAndOwnersSignIsWrittenLikeThis() {
-        assertThat(new LicenceStatement(List.of(new OperatorApproval("op1", SIG)), ID, ID, 5, 9).approved(HASH))
+        assertThat(new CodeLicenceStatement(List.of(new OperatorApproval("op1", SIG)), ID, ID, 5, 9).approved(HASH))
                 .hasToString(
                         "{\"brand\":\"%s\",\"chain\":\"%s\",\"granted\":5,\"licence\":\"%s\",\"t\":\"licence\",\"until\":9}"
                                 .formatted(ID, HASH, ID));
-        ItemName item = new ItemName("7F3KQ", 12);
+        ItemReference item = new ItemReference("7F3KQ", 12);
         assertThat(OwnerSignedStatement.signed(HASH, OwnerSignedStatement.Kind.STOLEN, item, 3))
                 .asString()
                 .isEqualTo("{\"act\":\"stolen\",\"chain\":\"%s\",\"item\":\"7F3KQ/12\",\"q\":3}".formatted(HASH));
@@ -201,7 +201,7 @@ class StatementTest {
         assertMalformed("stock", empty.with("flow", "over").with("lot", ID).with("qty", 1));
         assertMalformed(
                 "correct",
-                new CorrectStatement(GOODS, new EntryName(HASH, 0), DETAILS)
+                new CorrectStatement(GOODS, new ChainEntryReference(HASH, 0), DETAILS)
                         .body()
                         .with("entry", HASH + ":01"));
         CanonicalJson approvals = GovernanceStatement.under(List.of());
@@ -215,13 +215,13 @@ class StatementTest {
         assertThat(new ShipStatement(GOODS, ID, DETAILS).touches()).isEqualTo(4);
         assertThat(new ShipStatement(EventGoods.unit(ID), ID, DETAILS).touches())
                 .isEqualTo(1);
-        assertThat(new PackStatement(
+        assertThat(new PackGoodsStatement(
                                 ID,
                                 new PackingStatement.Contents(((EventGoods.Loose) GOODS).items(), List.of(OTHER)),
                                 DETAILS)
                         .touches())
                 .isEqualTo(6);
-        assertThat(new AssembleStatement(new ItemName("7F3KQ", 99), PARTS, DETAILS).touches())
+        assertThat(new AssembleStatement(new ItemReference("7F3KQ", 99), PARTS, DETAILS).touches())
                 .isEqualTo(6);
         assertThat(new LiftRecallStatement(
                                 new RecallScope.OfItems(((EventGoods.Loose) GOODS).items()),
@@ -229,9 +229,10 @@ class StatementTest {
                                 Optional.empty())
                         .touches())
                 .isEqualTo(4);
-        assertThat(new OwnerSignedStatement(OwnerSignedStatement.Kind.VETO, new ItemName("7F3KQ", 1), SIG).touches())
+        assertThat(new OwnerSignedStatement(OwnerSignedStatement.Kind.VETO, new ItemReference("7F3KQ", 1), SIG)
+                        .touches())
                 .isEqualTo(1);
-        assertThat(new RevokeStatement(ID).touches()).isZero();
+        assertThat(new RevokeAuthorisationStatement(ID).touches()).isZero();
     }
 
     @Test

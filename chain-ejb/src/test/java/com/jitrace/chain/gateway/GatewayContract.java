@@ -9,12 +9,12 @@ import static com.jitrace.chain.ledger.World.party;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.checkpoint.CheckpointCertificate;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchRefusal;
 import com.jitrace.chain.entry.BlockHeader;
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.ChainEntryReference;
 import com.jitrace.chain.entry.CorrectStatement;
-import com.jitrace.chain.entry.EntryName;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventPlace;
 import com.jitrace.chain.entry.RefusalReason;
@@ -218,11 +218,11 @@ public abstract class GatewayContract extends GatewayTrial {
     @Test
     void aMistakeIsTakenBackByWhoMadeIt() throws Exception {
         begin();
-        allowed("brand", World.auth(id("may correct"), SHOP, AuthorisedAct.CORRECT));
+        allowed("brand", World.auth(id("may correct"), SHOP, AuthorisableAct.CORRECT));
         SignedBatch sale = batch("shop", new SellStatement(items(0, 0), AT_SHOP));
         accepted(sale);
         assertThat(settled(sale.batchId())).isInstanceOf(BatchOutcome.Final.class);
-        EntryName entry = new EntryName(sale.batchId(), 0);
+        ChainEntryReference entry = new ChainEntryReference(sale.batchId(), 0);
         EventDetails allowed = EventDetails.none().withAuth(id("may correct"));
         allowed("shop", new CorrectStatement(items(0, 0), entry, allowed));
         allowed("shop", new SellStatement(items(0, 0), AT_SHOP));

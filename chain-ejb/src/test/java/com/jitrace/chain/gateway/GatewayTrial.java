@@ -10,19 +10,19 @@ import static com.jitrace.chain.ledger.World.key;
 import static com.jitrace.chain.ledger.World.party;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchRefusal;
+import com.jitrace.chain.entry.CodeLicenceStatement;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventPlace;
 import com.jitrace.chain.entry.GovernanceStatement;
-import com.jitrace.chain.entry.LicenceStatement;
 import com.jitrace.chain.entry.ReceiveStatement;
 import com.jitrace.chain.entry.ReleaseStatement;
 import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.GovernanceOperatorSet;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
 import java.util.List;
@@ -57,7 +57,7 @@ public abstract class GatewayTrial {
     }
 
     protected final Statement approved(GovernanceStatement statement) throws Exception {
-        return OperatorSet.sign(statement, gateway.genesis().chainId(), "op1", operator());
+        return GovernanceOperatorSet.sign(statement, gateway.genesis().chainId(), "op1", operator());
     }
 
     protected final String nextNonce() {
@@ -110,14 +110,14 @@ public abstract class GatewayTrial {
 
     /** Registers the parties and releases 100 of 120 licensed codes; ten of them are at the shop. Sends everything without waiting. */
     protected final void begin() throws Exception {
-        LicenceStatement licence =
-                new LicenceStatement(List.of(), LICENCE, BRAND, 120, System.currentTimeMillis() + 9_000_000_000L);
+        CodeLicenceStatement licence =
+                new CodeLicenceStatement(List.of(), LICENCE, BRAND, 120, System.currentTimeMillis() + 9_000_000_000L);
         List<SignedBatch> batches = List.of(
                 batch("brand", approved(party("brand"))),
                 batch("shop", approved(party("shop"))),
                 batch("brand", approved(licence), World.product(), World.issue(REF, 100)),
                 batch("brand", new ReleaseStatement(items(0, 99), Optional.empty(), EventDetails.none())),
-                batch("brand", World.auth(World.AUTH_SHOP, SHOP, AuthorisedAct.RECEIVE, AuthorisedAct.SELL)),
+                batch("brand", World.auth(World.AUTH_SHOP, SHOP, AuthorisableAct.RECEIVE, AuthorisableAct.SELL)),
                 batch("brand", new ShipStatement(items(0, 9), SHOP, EventDetails.none())),
                 batch("shop", new ReceiveStatement(items(0, 9), AT_SHOP)));
         batches.forEach(this::accepted);

@@ -14,19 +14,19 @@ import static com.jitrace.chain.ledger.World.key;
 import static com.jitrace.chain.ledger.World.party;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.AuthoriseStatement;
-import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.BatchHeader;
 import com.jitrace.chain.entry.BatchRefusal;
 import com.jitrace.chain.entry.CancelStatement;
+import com.jitrace.chain.entry.CodeLicenceStatement;
 import com.jitrace.chain.entry.CountedPartsStatement;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.EventPlace;
 import com.jitrace.chain.entry.IssueCodesStatement;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.KeyRevocationStatement;
-import com.jitrace.chain.entry.LicenceStatement;
 import com.jitrace.chain.entry.LotStatement;
 import com.jitrace.chain.entry.NewPartyStatement;
 import com.jitrace.chain.entry.OwnKeyChangeStatement;
@@ -36,13 +36,13 @@ import com.jitrace.chain.entry.ProductStatement;
 import com.jitrace.chain.entry.RecallScope;
 import com.jitrace.chain.entry.RecallStatement;
 import com.jitrace.chain.entry.RefusalReason;
-import com.jitrace.chain.entry.RevokeStatement;
+import com.jitrace.chain.entry.RevokeAuthorisationStatement;
 import com.jitrace.chain.entry.SellStatement;
 import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.merkle.MerkleLogTree;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.GovernanceOperatorSet;
 import com.jitrace.chain.signing.SignedBatch;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -102,7 +102,7 @@ public abstract class RefusalContract extends GatewayTrial {
         allowed(
                 "other",
                 approved(other),
-                approved(new LicenceStatement(List.of(), id("other licence"), id("other"), 5, now + FAR_AHEAD)));
+                approved(new CodeLicenceStatement(List.of(), id("other licence"), id("other"), 5, now + FAR_AHEAD)));
         allowed(
                 "brand",
                 new ProductStatement(id("second"), Optional.empty(), Optional.empty(), hash("s")),
@@ -111,7 +111,7 @@ public abstract class RefusalContract extends GatewayTrial {
                 auth("italy", PRODUCT, "IT", 0),
                 auth("second only", id("second"), "FR", 0),
                 auth("revoked", PRODUCT, "FR", 0),
-                new RevokeStatement(id("revoked")),
+                new RevokeAuthorisationStatement(id("revoked")),
                 new RecallStatement(
                         new RecallScope.OfItems(((EventGoods.Loose) items(9, 9)).items()),
                         Optional.empty(),
@@ -125,14 +125,14 @@ public abstract class RefusalContract extends GatewayTrial {
                 SHOP,
                 List.of(product),
                 List.of(area),
-                List.of(AuthorisedAct.SELL),
+                List.of(AuthorisableAct.SELL),
                 from,
                 System.currentTimeMillis() + 2 * FAR_AHEAD,
                 Optional.empty());
     }
 
     private OwnerClaimStatement claim(int index, String owner, String signer) {
-        ItemName item = new ItemName(REF, index);
+        ItemReference item = new ItemReference(REF, index);
         String k = key(owner).publicKey().base64();
         byte[] content = com.jitrace.chain.merkle.DomainSeparationTag.CLAIM.before(
                 OwnerClaimStatement.signed(gateway.genesis().chainId(), item, k, 0));
@@ -268,8 +268,8 @@ public abstract class RefusalContract extends GatewayTrial {
 
     private List<Row> fieldRows() throws Exception {
         String small = base64(Arrays.copyOf(new byte[] {1}, 32));
-        LicenceStatement more =
-                new LicenceStatement(List.of(), id("more"), BRAND, 5, System.currentTimeMillis() + FAR_AHEAD);
+        CodeLicenceStatement more =
+                new CodeLicenceStatement(List.of(), id("more"), BRAND, 5, System.currentTimeMillis() + FAR_AHEAD);
         return List.of(
                 row(
                         RefusalReason.FIELD,
@@ -303,12 +303,12 @@ public abstract class RefusalContract extends GatewayTrial {
                         RefusalReason.APPROVALS,
                         "operators of another chain",
                         "brand",
-                        OperatorSet.sign(more, hash("chain"), "op1", operator())),
+                        GovernanceOperatorSet.sign(more, hash("chain"), "op1", operator())),
                 row(
                         RefusalReason.APPROVALS,
                         "somebody who is no operator",
                         "brand",
-                        OperatorSet.sign(more, chainId(), "op1", key("thief"))));
+                        GovernanceOperatorSet.sign(more, chainId(), "op1", key("thief"))));
     }
 
     private List<Row> authorisationRows() {
@@ -364,7 +364,7 @@ public abstract class RefusalContract extends GatewayTrial {
 
     private List<Row> stateRows() {
         EventDetails shop = PARIS.withAuth(AUTH_SHOP);
-        ItemName owned = new ItemName(REF, 20);
+        ItemReference owned = new ItemReference(REF, 20);
         byte[] word = com.jitrace.chain.merkle.DomainSeparationTag.OWNER.before(
                 OwnerSignedStatement.signed(chainId(), OwnerSignedStatement.Kind.STOLEN, owned, 1));
         return List.of(

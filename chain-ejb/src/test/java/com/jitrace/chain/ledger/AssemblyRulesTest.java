@@ -16,10 +16,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.chain.entry.AssembleStatement;
 import com.jitrace.chain.entry.AssemblyStatement.Parts;
 import com.jitrace.chain.entry.AssemblyStatement.Quantity;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.AuthoriseStatement;
-import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.CancelStatement;
 import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.entry.CodeLicenceStatement;
 import com.jitrace.chain.entry.CountedPartsStatement;
 import com.jitrace.chain.entry.DestroyStatement;
 import com.jitrace.chain.entry.DisassembleStatement;
@@ -28,17 +29,16 @@ import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.EventPlace;
 import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.IssueCodesStatement;
-import com.jitrace.chain.entry.ItemName;
-import com.jitrace.chain.entry.LicenceStatement;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.LotStatement;
 import com.jitrace.chain.entry.NewPartyStatement;
-import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackGoodsStatement;
 import com.jitrace.chain.entry.PackingStatement.Contents;
 import com.jitrace.chain.entry.ProductStatement;
 import com.jitrace.chain.entry.ReceiveStatement;
 import com.jitrace.chain.entry.RefusalReason;
 import com.jitrace.chain.entry.ReleaseStatement;
-import com.jitrace.chain.entry.RevokeStatement;
+import com.jitrace.chain.entry.RevokeAuthorisationStatement;
 import com.jitrace.chain.entry.SellStatement;
 import com.jitrace.chain.entry.ShipStatement;
 import java.util.List;
@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Test;
 class AssemblyRulesTest {
     private static final EventDetails NONE = EventDetails.none();
     private static final String LOT = id("lot of screws");
-    private static final ItemName CAR = new ItemName(REF, 50);
+    private static final ItemReference CAR = new ItemReference(REF, 50);
     private final World world = new World().started();
 
     @BeforeEach
@@ -60,11 +60,11 @@ class AssemblyRulesTest {
                 auth(
                         id("shop parts"),
                         SHOP,
-                        AuthorisedAct.ASSEMBLE,
-                        AuthorisedAct.DISASSEMBLE,
-                        AuthorisedAct.RECEIVE,
-                        AuthorisedAct.SHIP,
-                        AuthorisedAct.STOCK));
+                        AuthorisableAct.ASSEMBLE,
+                        AuthorisableAct.DISASSEMBLE,
+                        AuthorisableAct.RECEIVE,
+                        AuthorisableAct.SHIP,
+                        AuthorisableAct.STOCK));
     }
 
     private static Parts parts(int first, int last) {
@@ -111,12 +111,12 @@ class AssemblyRulesTest {
                 .isEqualTo(RefusalReason.STATE);
         assertThat(world.refused("brand", new SellStatement(items(0, 0), NONE.withPlace(EventPlace.of("FR-IDF")))))
                 .isEqualTo(RefusalReason.STATE);
-        assertThat(world.refused("brand", new AssembleStatement(new ItemName(REF, 51), parts(0, 0), NONE)))
+        assertThat(world.refused("brand", new AssembleStatement(new ItemReference(REF, 51), parts(0, 0), NONE)))
                 .isEqualTo(RefusalReason.STATE);
-        assertThat(world.refused("brand", new AssembleStatement(new ItemName(REF, 0), parts(60, 60), NONE)))
+        assertThat(world.refused("brand", new AssembleStatement(new ItemReference(REF, 0), parts(60, 60), NONE)))
                 .isEqualTo(RefusalReason.STATE);
         assertThat(world.refused(
-                        "brand", new PackStatement(id("case"), Contents.of((EventGoods.Loose) items(0, 0)), NONE)))
+                        "brand", new PackGoodsStatement(id("case"), Contents.of((EventGoods.Loose) items(0, 0)), NONE)))
                 .isEqualTo(RefusalReason.STATE);
         world.allowed("brand", new CancelStatement(items(0, 0), NONE));
         assertThat(world.item(0).text("u")).isEqualTo("7F3KQ/50");
@@ -129,7 +129,7 @@ class AssemblyRulesTest {
     @Test
     void partsComeOutOnceAndOnlyOfTheItemTheyAreIn() {
         world.allowed("brand", new AssembleStatement(CAR, parts(0, 3), NONE));
-        assertThat(world.refused("brand", new DisassembleStatement(new ItemName(REF, 51), parts(0, 0), NONE)))
+        assertThat(world.refused("brand", new DisassembleStatement(new ItemReference(REF, 51), parts(0, 0), NONE)))
                 .isEqualTo(RefusalReason.STATE);
         world.allowed("brand", new DisassembleStatement(CAR, parts(0, 0), NONE));
         assertThat(world.refused("brand", new DisassembleStatement(CAR, parts(0, 0), NONE)))
@@ -156,10 +156,10 @@ class AssemblyRulesTest {
     void anItemIsNotBuiltIntoItselfNorIntoOneThatIsPacked() {
         assertThat(world.refused("brand", new AssembleStatement(CAR, parts(49, 51), NONE)))
                 .isEqualTo(RefusalReason.FIELD);
-        world.allowed("brand", new PackStatement(id("case"), Contents.of((EventGoods.Loose) items(50, 60)), NONE));
+        world.allowed("brand", new PackGoodsStatement(id("case"), Contents.of((EventGoods.Loose) items(50, 60)), NONE));
         assertThat(world.refused("brand", new AssembleStatement(CAR, parts(0, 0), NONE)))
                 .isEqualTo(RefusalReason.STATE);
-        world.allowed("brand", new AssembleStatement(new ItemName(REF, 70), parts(55, 55), NONE));
+        world.allowed("brand", new AssembleStatement(new ItemReference(REF, 70), parts(55, 55), NONE));
         assertThat(world.item(55).text("u")).isEqualTo("7F3KQ/70");
     }
 
@@ -230,7 +230,7 @@ class AssemblyRulesTest {
                 .as("more consumed than received")
                 .isEqualTo(RefusalReason.STOCK);
         world.allowed("brand", new AssembleStatement(CAR, parts(0, 0), NONE));
-        assertThat(world.refused("brand", new AssembleStatement(new ItemName(REF, 51), parts(0, 0), NONE)))
+        assertThat(world.refused("brand", new AssembleStatement(new ItemReference(REF, 51), parts(0, 0), NONE)))
                 .as("in two products")
                 .isEqualTo(RefusalReason.STATE);
         world.allowed("brand", new DestroyStatement(items(5, 5), NONE));
@@ -240,9 +240,9 @@ class AssemblyRulesTest {
         EventDetails shop = NONE.withAuth(id("shop parts"));
         world.allowed("brand", new ShipStatement(items(10, 13), SHOP, NONE));
         world.allowed("shop", new ReceiveStatement(items(10, 13), shop));
-        world.allowed("shop", new AssembleStatement(new ItemName(REF, 10), parts(11, 11), shop));
-        world.allowed("brand", new RevokeStatement(id("shop parts")));
-        assertThat(world.refused("shop", new AssembleStatement(new ItemName(REF, 10), parts(12, 12), shop)))
+        world.allowed("shop", new AssembleStatement(new ItemReference(REF, 10), parts(11, 11), shop));
+        world.allowed("brand", new RevokeAuthorisationStatement(id("shop parts")));
+        assertThat(world.refused("shop", new AssembleStatement(new ItemReference(REF, 10), parts(12, 12), shop)))
                 .as("by a supplier whose authorisation was revoked")
                 .isEqualTo(RefusalReason.AUTH_REVOKED);
         assertThat(world.item(12).text("s")).isEqualTo("released");
@@ -264,13 +264,13 @@ class AssemblyRulesTest {
                         key("maker").publicKey().base64())));
         world.allowed(
                 "maker",
-                approved(new LicenceStatement(List.of(), id("maker licence"), id("maker"), 5, World.START * 2)),
+                approved(new CodeLicenceStatement(List.of(), id("maker licence"), id("maker"), 5, World.START * 2)),
                 new ProductStatement(id("maker product"), Optional.empty(), Optional.empty(), hash("s")),
                 new IssueCodesStatement("AAAAA", id("maker"), 5, id("maker licence"), id("maker product"), hash("r")),
                 new ReleaseStatement(EventGoods.items("AAAAA", IndexRanges.of(0, 4)), Optional.empty(), NONE));
-        ItemName machine = new ItemName("AAAAA", 0);
+        ItemReference machine = new ItemReference("AAAAA", 0);
         world.allowed("brand", new ShipStatement(items(0, 9), id("maker"), NONE));
-        world.allowed("brand", auth(id("maker auth"), id("maker"), AuthorisedAct.ASSEMBLE, AuthorisedAct.RECEIVE));
+        world.allowed("brand", auth(id("maker auth"), id("maker"), AuthorisableAct.ASSEMBLE, AuthorisableAct.RECEIVE));
         EventDetails maker = NONE.withAuth(id("maker auth"));
         world.allowed("maker", new ReceiveStatement(items(0, 9), maker));
         assertThat(world.refused("maker", new AssembleStatement(machine, parts(0, 0), NONE)))
@@ -283,7 +283,7 @@ class AssemblyRulesTest {
                         id("maker"),
                         List.of(id("second")),
                         List.of("*"),
-                        List.of(AuthorisedAct.ASSEMBLE),
+                        List.of(AuthorisableAct.ASSEMBLE),
                         0,
                         World.START * 2,
                         Optional.empty()));

@@ -11,15 +11,15 @@ import static com.jitrace.chain.ledger.World.id;
 import static com.jitrace.chain.ledger.World.items;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.AuthoriseStatement;
-import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.CancelStatement;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventPlace;
 import com.jitrace.chain.entry.ProductStatement;
 import com.jitrace.chain.entry.ReceiveStatement;
 import com.jitrace.chain.entry.RefusalReason;
-import com.jitrace.chain.entry.RevokeStatement;
+import com.jitrace.chain.entry.RevokeAuthorisationStatement;
 import com.jitrace.chain.entry.SellStatement;
 import com.jitrace.chain.entry.ShipStatement;
 import java.util.List;
@@ -57,11 +57,13 @@ class AuthorisationRulesTest {
         world.time += 2000;
         assertThat(world.refused("shop", new SellStatement(items(1, 1), narrow.withPlace(paris))))
                 .isEqualTo(RefusalReason.AUTH_TIME);
-        world.allowed("brand", new RevokeStatement(AUTH_SHOP));
+        world.allowed("brand", new RevokeAuthorisationStatement(AUTH_SHOP));
         assertThat(world.refused("shop", new SellStatement(items(1, 1), SHOP_PARIS)))
                 .isEqualTo(RefusalReason.AUTH_REVOKED);
-        assertThat(world.refused("brand", new RevokeStatement(AUTH_SHOP))).isEqualTo(RefusalReason.STATE);
-        assertThat(world.refused("shop", new RevokeStatement(AUTH_CARRIER))).isEqualTo(RefusalReason.NOT_AUTHORISED);
+        assertThat(world.refused("brand", new RevokeAuthorisationStatement(AUTH_SHOP)))
+                .isEqualTo(RefusalReason.STATE);
+        assertThat(world.refused("shop", new RevokeAuthorisationStatement(AUTH_CARRIER)))
+                .isEqualTo(RefusalReason.NOT_AUTHORISED);
     }
 
     @Test
@@ -75,7 +77,7 @@ class AuthorisationRulesTest {
                         SHOP,
                         List.of(other),
                         List.of("*"),
-                        List.of(AuthorisedAct.RECEIVE),
+                        List.of(AuthorisableAct.RECEIVE),
                         0,
                         World.START * 2,
                         Optional.empty()));
@@ -88,7 +90,7 @@ class AuthorisationRulesTest {
 
     private static AuthoriseStatement narrow(String name, List<String> regions, long until) {
         return new AuthoriseStatement(
-                id(name), SHOP, List.of(PRODUCT), regions, List.of(AuthorisedAct.SELL), 0, until, Optional.empty());
+                id(name), SHOP, List.of(PRODUCT), regions, List.of(AuthorisableAct.SELL), 0, until, Optional.empty());
     }
 
     @Test
@@ -100,32 +102,32 @@ class AuthorisationRulesTest {
                         CARRIER,
                         List.of(PRODUCT),
                         List.of("FR"),
-                        List.of(AuthorisedAct.AUTHORISE, AuthorisedAct.RECEIVE, AuthorisedAct.SELL),
+                        List.of(AuthorisableAct.AUTHORISE, AuthorisableAct.RECEIVE, AuthorisableAct.SELL),
                         0,
                         World.START * 2,
                         Optional.empty()));
-        assertThat(world.refused("carrier", child("root", List.of(PRODUCT), "IT-25", AuthorisedAct.SELL)))
+        assertThat(world.refused("carrier", child("root", List.of(PRODUCT), "IT-25", AuthorisableAct.SELL)))
                 .isEqualTo(RefusalReason.AUTH_REGION);
-        assertThat(world.refused("carrier", child("root", List.of("*"), "FR-IDF", AuthorisedAct.SELL)))
+        assertThat(world.refused("carrier", child("root", List.of("*"), "FR-IDF", AuthorisableAct.SELL)))
                 .isEqualTo(RefusalReason.AUTH_PRODUCT);
-        assertThat(world.refused("carrier", child("root", List.of(PRODUCT), "FR-IDF", AuthorisedAct.SHIP)))
+        assertThat(world.refused("carrier", child("root", List.of(PRODUCT), "FR-IDF", AuthorisableAct.SHIP)))
                 .isEqualTo(RefusalReason.AUTH_ACT);
-        assertThat(world.refused("carrier", child(AUTH_CARRIER, List.of(PRODUCT), "FR-IDF", AuthorisedAct.SHIP)))
+        assertThat(world.refused("carrier", child(AUTH_CARRIER, List.of(PRODUCT), "FR-IDF", AuthorisableAct.SHIP)))
                 .isEqualTo(RefusalReason.UNKNOWN);
-        assertThat(world.refused("shop", child("root", List.of(PRODUCT), "FR-IDF", AuthorisedAct.SELL)))
+        assertThat(world.refused("shop", child("root", List.of(PRODUCT), "FR-IDF", AuthorisableAct.SELL)))
                 .isEqualTo(RefusalReason.NOT_AUTHORISED);
-        assertThat(world.refused("carrier", auth(id("orphan"), SHOP, AuthorisedAct.SELL)))
+        assertThat(world.refused("carrier", auth(id("orphan"), SHOP, AuthorisableAct.SELL)))
                 .isEqualTo(RefusalReason.NOT_AUTHORISED);
-        world.allowed("carrier", child("root", List.of(PRODUCT), "FR-IDF", AuthorisedAct.SELL));
+        world.allowed("carrier", child("root", List.of(PRODUCT), "FR-IDF", AuthorisableAct.SELL));
         shipToShop(0, 9);
         EventDetails passed = EventDetails.none().withAuth(id("child of root")).withPlace(EventPlace.of("FR-IDF"));
         world.allowed("shop", new SellStatement(items(0, 0), passed));
-        world.allowed("brand", new RevokeStatement(id("root")));
+        world.allowed("brand", new RevokeAuthorisationStatement(id("root")));
         assertThat(world.refused("shop", new SellStatement(items(1, 1), passed)))
                 .isEqualTo(RefusalReason.AUTH_REVOKED);
     }
 
-    private static AuthoriseStatement child(String parent, List<String> products, String region, AuthorisedAct act) {
+    private static AuthoriseStatement child(String parent, List<String> products, String region, AuthorisableAct act) {
         return new AuthoriseStatement(
                 id("child of " + parent),
                 SHOP,
@@ -143,7 +145,7 @@ class AuthorisationRulesTest {
                 to,
                 List.of(product),
                 List.of("FR"),
-                List.of(AuthorisedAct.AUTHORISE, AuthorisedAct.SELL),
+                List.of(AuthorisableAct.AUTHORISE, AuthorisableAct.SELL),
                 0,
                 World.START * 2,
                 parent.map(World::id));
@@ -160,7 +162,7 @@ class AuthorisationRulesTest {
         world.allowed(
                 "carrier", new ReceiveStatement(items(0, 0), EventDetails.none().withAuth(AUTH_CARRIER)));
         EventDetails third = EventDetails.none().withAuth(id("3")).withPlace(EventPlace.of("FR-IDF"));
-        world.allowed("brand", new RevokeStatement(id("1")));
+        world.allowed("brand", new RevokeAuthorisationStatement(id("1")));
         assertThat(world.refused("carrier", new SellStatement(items(0, 0), third)))
                 .isEqualTo(RefusalReason.AUTH_REVOKED);
     }
@@ -169,7 +171,7 @@ class AuthorisationRulesTest {
     @Test
     void fieldsComeBeforeAuthorisationAndAuthorisationBeforeState() {
         world.allowed("brand", under(Optional.empty(), "root", CARRIER, PRODUCT));
-        world.allowed("brand", new RevokeStatement(id("root")));
+        world.allowed("brand", new RevokeAuthorisationStatement(id("root")));
         assertThat(world.refused("carrier", under(Optional.of("root"), "child", SHOP, id("no product"))))
                 .isEqualTo(RefusalReason.UNKNOWN);
         assertThat(world.refused("carrier", under(Optional.of("root"), "child", SHOP, PRODUCT)))

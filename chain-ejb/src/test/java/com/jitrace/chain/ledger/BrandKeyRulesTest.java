@@ -3,8 +3,8 @@ package com.jitrace.chain.ledger;
 import static com.jitrace.chain.ledger.World.BRAND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.AuthoriseStatement;
-import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.ChainLimits;
 import com.jitrace.chain.entry.CountersignStatement;
 import com.jitrace.chain.entry.EventDetails;
@@ -13,7 +13,7 @@ import com.jitrace.chain.entry.NewKeyStatement;
 import com.jitrace.chain.entry.NewPartyStatement;
 import com.jitrace.chain.entry.OwnKeyChangeStatement;
 import com.jitrace.chain.entry.RefusalReason;
-import com.jitrace.chain.entry.RevokeStatement;
+import com.jitrace.chain.entry.RevokeAuthorisationStatement;
 import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.merkle.DomainSeparationTag;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 /** The author "brand" is the server, which holds the key that signs the brand's batches. */
 class BrandKeyRulesTest {
     private static final IssueCodesStatement ISSUE = World.issue("AAAAA", 10);
-    private static final AuthoriseStatement GRANT = World.auth(World.id("more"), World.SHOP, AuthorisedAct.SELL);
+    private static final AuthoriseStatement GRANT = World.auth(World.id("more"), World.SHOP, AuthorisableAct.SELL);
 
     private final World world = new World().started();
 
@@ -73,7 +73,7 @@ class BrandKeyRulesTest {
         world.allowed(
                 "brand",
                 new ShipStatement(World.items(0, 0), World.SHOP, EventDetails.none()),
-                new RevokeStatement(World.AUTH_CARRIER));
+                new RevokeAuthorisationStatement(World.AUTH_CARRIER));
     }
 
     @Test

@@ -17,21 +17,21 @@ import com.jitrace.chain.entry.AdmitStatement;
 import com.jitrace.chain.entry.AssembleStatement;
 import com.jitrace.chain.entry.AssemblyStatement;
 import com.jitrace.chain.entry.AssignLotStatement;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.AuthoriseStatement;
-import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.DisassembleStatement;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.EventPlace;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.LotStatement;
-import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackGoodsStatement;
 import com.jitrace.chain.entry.PackingStatement;
 import com.jitrace.chain.entry.RecallScope;
 import com.jitrace.chain.entry.RecallStatement;
 import com.jitrace.chain.entry.ReceiveStatement;
 import com.jitrace.chain.entry.RefusalReason;
-import com.jitrace.chain.entry.RevokeStatement;
+import com.jitrace.chain.entry.RevokeAuthorisationStatement;
 import com.jitrace.chain.entry.SellStatement;
 import com.jitrace.chain.entry.ShipStatement;
 import java.util.List;
@@ -62,7 +62,7 @@ class BrandPowersTest {
         world.allowed(
                 "brand",
                 admit("kiosk", Optional.empty()),
-                auth(id("kiosk auth"), id("kiosk"), AuthorisedAct.RECEIVE),
+                auth(id("kiosk auth"), id("kiosk"), AuthorisableAct.RECEIVE),
                 new ShipStatement(items(0, 0), id("kiosk"), NONE));
         world.allowed("kiosk", new ReceiveStatement(items(0, 0), NONE.withAuth(id("kiosk auth"))));
 
@@ -75,13 +75,13 @@ class BrandPowersTest {
     void aPartnerAdmitsOnlyWhileItMayAuthoriseAndTheBrandRevokesBelowIt() {
         assertThat(world.refused("shop", admit("stall", Optional.of(AUTH_SHOP))))
                 .isEqualTo(RefusalReason.AUTH_ACT);
-        world.allowed("brand", auth(WHOLESALE, SHOP, AuthorisedAct.AUTHORISE, AuthorisedAct.SELL));
+        world.allowed("brand", auth(WHOLESALE, SHOP, AuthorisableAct.AUTHORISE, AuthorisableAct.SELL));
         AuthoriseStatement below = new AuthoriseStatement(
                 id("below"),
                 id("stall"),
                 List.of("*"),
                 List.of("DE"),
-                List.of(AuthorisedAct.SELL),
+                List.of(AuthorisableAct.SELL),
                 0,
                 World.START * 2,
                 Optional.of(WHOLESALE));
@@ -89,8 +89,10 @@ class BrandPowersTest {
 
         assertThat(world.refused("carrier", admit("cart", Optional.of(WHOLESALE))))
                 .isEqualTo(RefusalReason.NOT_AUTHORISED);
-        assertThat(world.refused("carrier", new RevokeStatement(id("below")))).isEqualTo(RefusalReason.NOT_AUTHORISED);
-        world.allowed("brand", new RevokeStatement(id("below")), new RevokeStatement(WHOLESALE));
+        assertThat(world.refused("carrier", new RevokeAuthorisationStatement(id("below"))))
+                .isEqualTo(RefusalReason.NOT_AUTHORISED);
+        world.allowed(
+                "brand", new RevokeAuthorisationStatement(id("below")), new RevokeAuthorisationStatement(WHOLESALE));
         assertThat(world.refused("shop", admit("cart", Optional.of(WHOLESALE)))).isEqualTo(RefusalReason.AUTH_REVOKED);
     }
 
@@ -118,7 +120,7 @@ class BrandPowersTest {
         EventGoods box = EventGoods.unit(id("box"));
         world.allowed(
                 "brand",
-                new PackStatement(
+                new PackGoodsStatement(
                         id("box"),
                         new PackingStatement.Contents(((EventGoods.Loose) items(20, 29)).items(), List.of()),
                         NONE),
@@ -141,7 +143,7 @@ class BrandPowersTest {
                 "brand",
                 new LotStatement(LOT, PRODUCT, Optional.empty()),
                 new LotStatement(id("other"), PRODUCT, Optional.empty()),
-                auth(WHOLESALE, SHOP, AuthorisedAct.RELEASE));
+                auth(WHOLESALE, SHOP, AuthorisableAct.RELEASE));
         assertThat(world.refused("shop", new AssignLotStatement(items(0, 4), LOT, NONE.withAuth(WHOLESALE))))
                 .isEqualTo(RefusalReason.NOT_AUTHORISED);
 
@@ -159,13 +161,15 @@ class BrandPowersTest {
 
     @Test
     void aSoldItemIsRepairedOnlyByItsBrandAndStaysSold() {
-        ItemName lamp = new ItemName(REF, 0);
+        ItemReference lamp = new ItemReference(REF, 0);
         AssemblyStatement.Parts battery =
                 new AssemblyStatement.Parts(((EventGoods.Loose) items(50, 50)).items(), List.of());
         atTheShop(0, 0);
         world.allowed("shop", new SellStatement(items(0, 0), AS_SHOP));
         world.allowed(
-                "brand", new AssembleStatement(lamp, battery, NONE), auth(WHOLESALE, SHOP, AuthorisedAct.DISASSEMBLE));
+                "brand",
+                new AssembleStatement(lamp, battery, NONE),
+                auth(WHOLESALE, SHOP, AuthorisableAct.DISASSEMBLE));
 
         assertThat(world.refused("shop", new DisassembleStatement(lamp, battery, NONE.withAuth(WHOLESALE))))
                 .isEqualTo(RefusalReason.NOT_AUTHORISED);

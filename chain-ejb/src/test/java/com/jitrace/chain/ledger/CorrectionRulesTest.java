@@ -9,20 +9,20 @@ import static com.jitrace.chain.ledger.World.issue;
 import static com.jitrace.chain.ledger.World.items;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.CancelStatement;
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.ChainEntryReference;
 import com.jitrace.chain.entry.CommissionStatement;
 import com.jitrace.chain.entry.CorrectStatement;
 import com.jitrace.chain.entry.DestroyStatement;
-import com.jitrace.chain.entry.EntryName;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.EventPlace;
 import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.LotStatement;
 import com.jitrace.chain.entry.ObserveStatement;
-import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackGoodsStatement;
 import com.jitrace.chain.entry.PackingStatement.Contents;
 import com.jitrace.chain.entry.ReceiveStatement;
 import com.jitrace.chain.entry.RefusalReason;
@@ -47,19 +47,19 @@ class CorrectionRulesTest {
                 auth(
                         id("shop all"),
                         SHOP,
-                        AuthorisedAct.CORRECT,
-                        AuthorisedAct.DESTROY,
-                        AuthorisedAct.RECEIVE,
-                        AuthorisedAct.RETURN,
-                        AuthorisedAct.SELL,
-                        AuthorisedAct.SHIP));
+                        AuthorisableAct.CORRECT,
+                        AuthorisableAct.DESTROY,
+                        AuthorisableAct.RECEIVE,
+                        AuthorisableAct.RETURN,
+                        AuthorisableAct.SELL,
+                        AuthorisableAct.SHIP));
     }
 
     /** Executes the statement and returns the name of its entry. */
-    private EntryName said(String author, Statement statement) {
+    private ChainEntryReference said(String author, Statement statement) {
         SignedBatch batch = world.batch(author, statement);
         assertThat(world.execute(batch)).isEmpty();
-        return new EntryName(batch.batchId(), 0);
+        return new ChainEntryReference(batch.batchId(), 0);
     }
 
     private static CanonicalJson withoutHistory(CanonicalJson item) {
@@ -68,7 +68,7 @@ class CorrectionRulesTest {
 
     private void takenBack(String author, Statement statement, EventGoods goods, EventDetails details) {
         CanonicalJson before = world.item(0);
-        EntryName entry = said(author, statement);
+        ChainEntryReference entry = said(author, statement);
         assertThat(withoutHistory(world.item(0))).isNotEqualTo(withoutHistory(before));
         world.allowed(author, new CorrectStatement(goods, entry, details));
         assertThat(withoutHistory(world.item(0)))
@@ -95,7 +95,7 @@ class CorrectionRulesTest {
     void aReturnTakenBackKeepsTheOwnersSequence() {
         world.allowed("brand", new SellStatement(items(0, 0), NONE.withPlace(EventPlace.of("FR-IDF"))));
         CanonicalJson sold = world.item(0);
-        EntryName entry = said("brand", new ReturnStatement(items(0, 0), NONE));
+        ChainEntryReference entry = said("brand", new ReturnStatement(items(0, 0), NONE));
         world.allowed("brand", new CorrectStatement(items(0, 0), entry, NONE));
         assertThat(withoutHistory(world.item(0))).isEqualTo(withoutHistory(sold).with("q", 1));
     }
@@ -104,7 +104,7 @@ class CorrectionRulesTest {
     void aCommissionTakenBackLeavesIssuedCodes() {
         world.allowed("brand", issue("AAAAA", 3), new LotStatement(id("lot"), World.PRODUCT, Optional.empty()));
         EventGoods all = EventGoods.items("AAAAA", IndexRanges.of(0, 2));
-        EntryName entry = said("brand", new CommissionStatement(all, Optional.of(id("lot")), NONE));
+        ChainEntryReference entry = said("brand", new CommissionStatement(all, Optional.of(id("lot")), NONE));
         assertThat(world.refused("brand", new CommissionStatement(all, Optional.empty(), NONE)))
                 .isEqualTo(RefusalReason.STATE);
         world.allowed("brand", new CorrectStatement(all, entry, NONE));
@@ -113,7 +113,7 @@ class CorrectionRulesTest {
 
     @Test
     void somethingSaidSinceMakesACorrectionARemark() {
-        EntryName entry = said("brand", new ShipStatement(items(0, 1), SHOP, NONE));
+        ChainEntryReference entry = said("brand", new ShipStatement(items(0, 1), SHOP, NONE));
         world.allowed("brand", new ObserveStatement(items(0, 0), "inspection", NONE));
         CanonicalJson before = world.item(0);
         world.allowed("brand", new CorrectStatement(items(0, 1), entry, NONE));
@@ -127,18 +127,19 @@ class CorrectionRulesTest {
 
     @Test
     void onlyTheAuthorWithinItsAuthorisationCorrectsWithin72Hours() {
-        EntryName entry = said("brand", new ShipStatement(items(0, 0), SHOP, NONE));
+        ChainEntryReference entry = said("brand", new ShipStatement(items(0, 0), SHOP, NONE));
         assertThat(world.refused("shop", new CorrectStatement(items(0, 0), entry, AT_SHOP)))
                 .isEqualTo(RefusalReason.NOT_AUTHORISED);
-        EntryName received = said("shop", new ReceiveStatement(items(0, 0), AT_SHOP));
+        ChainEntryReference received = said("shop", new ReceiveStatement(items(0, 0), AT_SHOP));
         assertThat(world.refused("shop", new CorrectStatement(items(0, 0), received, NONE)))
                 .isEqualTo(RefusalReason.NOT_AUTHORISED);
         assertThat(world.refused("shop", new CorrectStatement(items(0, 0), received, NONE.withAuth(World.AUTH_SHOP))))
                 .isEqualTo(RefusalReason.AUTH_ACT);
-        EntryName none = new EntryName(received.batchId(), 1);
+        ChainEntryReference none = new ChainEntryReference(received.batchId(), 1);
         assertThat(world.refused("shop", new CorrectStatement(items(0, 0), none, AT_SHOP)))
                 .isEqualTo(RefusalReason.UNKNOWN);
-        assertThat(world.refused("shop", new CorrectStatement(items(0, 0), new EntryName("0".repeat(64), 0), AT_SHOP)))
+        assertThat(world.refused(
+                        "shop", new CorrectStatement(items(0, 0), new ChainEntryReference("0".repeat(64), 0), AT_SHOP)))
                 .isEqualTo(RefusalReason.UNKNOWN);
         world.time += 72 * 3_600_000L;
         assertThat(world.refused("shop", new CorrectStatement(items(0, 0), received, AT_SHOP)))
@@ -152,20 +153,20 @@ class CorrectionRulesTest {
                 world.allowed("brand", new ObserveStatement(items(i, i), "inspection", NONE));
             }
         }
-        EntryName eight = said("brand", new ShipStatement(items(0, 7), SHOP, NONE));
+        ChainEntryReference eight = said("brand", new ShipStatement(items(0, 7), SHOP, NONE));
         world.allowed("brand", new CorrectStatement(items(0, 7), eight, NONE));
         assertThat(world.item(5).get("to")).isEmpty();
-        EntryName nine = said("brand", new ShipStatement(items(0, 8), SHOP, NONE));
+        ChainEntryReference nine = said("brand", new ShipStatement(items(0, 8), SHOP, NONE));
         assertThat(world.refused("brand", new CorrectStatement(items(0, 8), nine, NONE)))
                 .isEqualTo(RefusalReason.STATE);
     }
 
     @Test
     void whatCameOutOfAUnitStaysOutWhenItsShippingIsTakenBack() {
-        world.allowed("brand", new PackStatement(id("case"), Contents.of((EventGoods.Loose) items(0, 9)), NONE));
+        world.allowed("brand", new PackGoodsStatement(id("case"), Contents.of((EventGoods.Loose) items(0, 9)), NONE));
         world.allowed("brand", new ShipStatement(EventGoods.unit(id("case")), SHOP, NONE));
         world.allowed("shop", new ReceiveStatement(EventGoods.unit(id("case")), AT_SHOP));
-        EntryName entry = said("shop", new ShipStatement(items(0, 0), CARRIER, AT_SHOP));
+        ChainEntryReference entry = said("shop", new ShipStatement(items(0, 0), CARRIER, AT_SHOP));
         world.allowed("shop", new ShipStatement(EventGoods.unit(id("case")), CARRIER, AT_SHOP));
         world.allowed("shop", new CorrectStatement(items(0, 0), entry, AT_SHOP));
         assertThat(world.item(0).text("c")).isEqualTo(SHOP);
@@ -176,14 +177,14 @@ class CorrectionRulesTest {
     @Test
     void aUnitsJourneyIsTakenBackLikeAnItems() {
         EventGoods unit = EventGoods.unit(id("case"));
-        world.allowed("brand", new PackStatement(id("case"), Contents.of((EventGoods.Loose) items(0, 9)), NONE));
-        EntryName shipped = said("brand", new ShipStatement(unit, SHOP, NONE));
-        EntryName received = said("shop", new ReceiveStatement(unit, AT_SHOP));
+        world.allowed("brand", new PackGoodsStatement(id("case"), Contents.of((EventGoods.Loose) items(0, 9)), NONE));
+        ChainEntryReference shipped = said("brand", new ShipStatement(unit, SHOP, NONE));
+        ChainEntryReference received = said("shop", new ReceiveStatement(unit, AT_SHOP));
         assertThat(world.refused("brand", new CorrectStatement(unit, received, NONE)))
                 .isEqualTo(RefusalReason.NOT_AUTHORISED);
         world.allowed("brand", new CorrectStatement(unit, shipped, NONE));
         assertThat(world.unit("case").text("c")).isEqualTo(SHOP);
-        EntryName again = said("shop", new ShipStatement(unit, BRAND, AT_SHOP));
+        ChainEntryReference again = said("shop", new ShipStatement(unit, BRAND, AT_SHOP));
         world.allowed("shop", new CorrectStatement(unit, again, AT_SHOP));
         assertThat(world.unit("case").get("to")).isEmpty();
         assertThat(world.unit("case").text("r")).isEqualTo("FR-IDF");
@@ -191,8 +192,8 @@ class CorrectionRulesTest {
 
     @Test
     void packingCannotBeCorrectedOnlyUndone() {
-        EntryName packed =
-                said("brand", new PackStatement(id("case"), Contents.of((EventGoods.Loose) items(0, 9)), NONE));
+        ChainEntryReference packed =
+                said("brand", new PackGoodsStatement(id("case"), Contents.of((EventGoods.Loose) items(0, 9)), NONE));
         assertThat(world.refused("brand", new CorrectStatement(items(0, 0), packed, NONE)))
                 .isEqualTo(RefusalReason.UNKNOWN);
     }

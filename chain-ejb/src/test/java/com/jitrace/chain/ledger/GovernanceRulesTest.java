@@ -10,8 +10,8 @@ import static com.jitrace.chain.ledger.World.publicKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.checkpoint.VerificationKey;
+import com.jitrace.chain.entry.CodeLicenceStatement;
 import com.jitrace.chain.entry.GovernanceStatement;
-import com.jitrace.chain.entry.LicenceStatement;
 import com.jitrace.chain.entry.OperatorApproval;
 import com.jitrace.chain.entry.OperatorsChangeStatement;
 import com.jitrace.chain.entry.OperatorsChangeStatement.Operator;
@@ -20,7 +20,7 @@ import com.jitrace.chain.entry.RefusalReason;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.entry.ValidatorChangeStatement;
 import com.jitrace.chain.merkle.DomainSeparationTag;
-import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.GovernanceOperatorSet;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -29,14 +29,14 @@ import org.junit.jupiter.api.Test;
 class GovernanceRulesTest {
     private final World world = new World().started();
 
-    private static LicenceStatement licence(String name) {
-        return new LicenceStatement(List.of(), id(name), BRAND, 5, World.START * 2);
+    private static CodeLicenceStatement licence(String name) {
+        return new CodeLicenceStatement(List.of(), id(name), BRAND, 5, World.START * 2);
     }
 
     private Statement by(GovernanceStatement statement, String... operators) {
         GovernanceStatement signed = statement;
         for (String operator : operators) {
-            signed = OperatorSet.sign(signed, world.genesis.chainId(), operator, key(operator));
+            signed = GovernanceOperatorSet.sign(signed, world.genesis.chainId(), operator, key(operator));
         }
         return signed;
     }
@@ -50,7 +50,8 @@ class GovernanceRulesTest {
 
     @Test
     void anApprovalHoldsOnItsOwnChainOnly() {
-        GovernanceStatement elsewhere = OperatorSet.sign(licence("l2"), hash("another chain"), "op1", key("operator"));
+        GovernanceStatement elsewhere =
+                GovernanceOperatorSet.sign(licence("l2"), hash("another chain"), "op1", key("operator"));
         assertThat(world.refused("brand", elsewhere)).isEqualTo(RefusalReason.APPROVALS);
         byte[] namesNoChain = DomainSeparationTag.VAL.before(
                 licence("l2").body().without("approvals").canonical());

@@ -35,7 +35,7 @@ import com.jitrace.chain.entry.ReceiveStatement;
 import com.jitrace.chain.entry.RefusalReason;
 import com.jitrace.chain.entry.ReleaseStatement;
 import com.jitrace.chain.entry.ReturnStatement;
-import com.jitrace.chain.entry.RevokeStatement;
+import com.jitrace.chain.entry.RevokeAuthorisationStatement;
 import com.jitrace.chain.entry.SellStatement;
 import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.merkle.DomainSeparationTag;
@@ -98,7 +98,8 @@ class LedgerTest {
 
     @Test
     void aKeyNobodyKnowsIsRefused() {
-        assertThat(world.refused("stranger", new RevokeStatement(id("x")))).isEqualTo(RefusalReason.KEY);
+        assertThat(world.refused("stranger", new RevokeAuthorisationStatement(id("x"))))
+                .isEqualTo(RefusalReason.KEY);
     }
 
     @Test
@@ -123,8 +124,8 @@ class LedgerTest {
 
     @Test
     void aWrongSignatureIsRefused() {
-        SignedBatch forged =
-                world.batch("shop", world.time + 1, world.nextNonce(), key("thief"), new RevokeStatement(id("x")));
+        SignedBatch forged = world.batch(
+                "shop", world.time + 1, world.nextNonce(), key("thief"), new RevokeAuthorisationStatement(id("x")));
         assertThat(world.refused(forged)).isEqualTo(RefusalReason.SIGNATURE);
     }
 
@@ -181,7 +182,8 @@ class LedgerTest {
         KeyRevocationStatement revocation = new KeyRevocationStatement(List.of(), SHOP, id("shop key"), world.time - 5);
         assertThat(world.refused("brand", revocation)).isEqualTo(RefusalReason.APPROVALS);
         world.allowed("brand", approved(revocation));
-        assertThat(world.refused("shop", new RevokeStatement(id("x")))).isEqualTo(RefusalReason.KEY);
+        assertThat(world.refused("shop", new RevokeAuthorisationStatement(id("x"))))
+                .isEqualTo(RefusalReason.KEY);
         assertThat(world.refused("brand", approved(revocation))).isEqualTo(RefusalReason.STATE);
     }
 
@@ -225,8 +227,8 @@ class LedgerTest {
 
     @Test
     void aLicenceNeedsOperatorsAndABrand() {
-        var second = new com.jitrace.chain.entry.LicenceStatement(List.of(), id("l2"), BRAND, 5, World.START * 2);
-        var shops = new com.jitrace.chain.entry.LicenceStatement(List.of(), id("l2"), SHOP, 5, World.START * 2);
+        var second = new com.jitrace.chain.entry.CodeLicenceStatement(List.of(), id("l2"), BRAND, 5, World.START * 2);
+        var shops = new com.jitrace.chain.entry.CodeLicenceStatement(List.of(), id("l2"), SHOP, 5, World.START * 2);
         assertThat(world.refused("brand", second)).isEqualTo(RefusalReason.APPROVALS);
         assertThat(world.refused("brand", approved(shops))).isEqualTo(RefusalReason.FIELD);
         assertThat(world.refused("brand", approved(licence(9)))).isEqualTo(RefusalReason.EXISTS);

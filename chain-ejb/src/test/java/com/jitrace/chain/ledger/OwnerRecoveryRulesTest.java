@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventPlace;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.OwnerClaimStatement;
+import com.jitrace.chain.entry.OwnerKeyRecoveryNoticeStatement;
 import com.jitrace.chain.entry.OwnerRecoveryStatement;
 import com.jitrace.chain.entry.OwnerSignedStatement;
 import com.jitrace.chain.entry.OwnerSignedStatement.Kind;
 import com.jitrace.chain.entry.OwnerTransferStatement;
-import com.jitrace.chain.entry.RecoveryNoticeStatement;
 import com.jitrace.chain.entry.RefusalReason;
 import com.jitrace.chain.entry.ReturnStatement;
 import com.jitrace.chain.entry.SellStatement;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Statements of owners, and the recovery of items whose owner has lost its key. */
 class OwnerRecoveryRulesTest {
-    private static final ItemName ITEM = new ItemName(REF, 3);
+    private static final ItemReference ITEM = new ItemReference(REF, 3);
     private static final long DAYS_14 = 14 * 24 * 3_600_000L;
     private final World world = new World().started();
     private final String chain = world.genesis.chainId();
@@ -61,8 +61,8 @@ class OwnerRecoveryRulesTest {
                 sign(name, DomainSeparationTag.OWNER, OwnerRecoveryStatement.signed(chain, ITEM, pub(name), q)));
     }
 
-    private static RecoveryNoticeStatement notice(String name) {
-        return new RecoveryNoticeStatement(ITEM, pub(name), Optional.empty());
+    private static OwnerKeyRecoveryNoticeStatement notice(String name) {
+        return new OwnerKeyRecoveryNoticeStatement(ITEM, pub(name), Optional.empty());
     }
 
     private OwnerTransferStatement transfer(String from, String to, long q) {
@@ -127,11 +127,11 @@ class OwnerRecoveryRulesTest {
 
     @Test
     void whatNobodyOwnsNobodyDeclares() {
-        ItemName other = new ItemName(REF, 4);
+        ItemReference other = new ItemReference(REF, 4);
         String sig = sign("anna", DomainSeparationTag.OWNER, OwnerSignedStatement.signed(chain, Kind.STOLEN, other, 0));
         assertThat(world.refused("shop", new OwnerSignedStatement(Kind.STOLEN, other, sig)))
                 .isEqualTo(RefusalReason.STATE);
-        assertThat(world.refused("brand", new RecoveryNoticeStatement(other, pub("bob"), Optional.empty())))
+        assertThat(world.refused("brand", new OwnerKeyRecoveryNoticeStatement(other, pub("bob"), Optional.empty())))
                 .isEqualTo(RefusalReason.STATE);
     }
 

@@ -6,12 +6,12 @@ import com.jitrace.chain.entry.CancelStatement;
 import com.jitrace.chain.entry.DisputeStatement;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventPlace;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.OwnerClaimStatement;
+import com.jitrace.chain.entry.OwnerKeyRecoveryNoticeStatement;
 import com.jitrace.chain.entry.OwnerRecoveryStatement;
 import com.jitrace.chain.entry.OwnerSignedStatement;
 import com.jitrace.chain.entry.OwnerTransferStatement;
-import com.jitrace.chain.entry.RecoveryNoticeStatement;
 import com.jitrace.chain.entry.ReturnStatement;
 import com.jitrace.chain.entry.SellStatement;
 import com.jitrace.chain.entry.Statement;
@@ -34,7 +34,7 @@ class OwnersLivesIT {
     private static final int STEPS = 80;
     private static final long FOURTEEN_DAYS = Duration.ofDays(14).toMillis();
     private static final long NEVER = Long.MAX_VALUE;
-    private static final ItemName ITEM = new ItemName(World.REF, 3);
+    private static final ItemReference ITEM = new ItemReference(World.REF, 3);
     private static final List<SecretKey> KEYS =
             Stream.of("buyer", "thief", "assistant").map(World::key).toList();
 
@@ -115,7 +115,7 @@ class OwnersLivesIT {
                 case 2 -> person.claim();
                 case 3 -> person.say(anyOf(List.of(OwnerSignedStatement.Kind.values())));
                 case 4 -> person.handTo(anybody());
-                case 5 -> new RecoveryNoticeStatement(ITEM, person.key(), Optional.empty());
+                case 5 -> new OwnerKeyRecoveryNoticeStatement(ITEM, person.key(), Optional.empty());
                 case 6, 7 -> person.recover();
                 case 8 -> owner().isPresent() ? new CancelStatement(World.items(3, 3), here) : person.claim();
                 default -> new DisputeStatement(anyOf(List.of(DisputeStatement.Kind.values())), ITEM);

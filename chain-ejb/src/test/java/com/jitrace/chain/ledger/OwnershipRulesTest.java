@@ -10,11 +10,11 @@ import static com.jitrace.chain.ledger.World.items;
 import static com.jitrace.chain.ledger.World.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.CancelStatement;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventPlace;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.ObserveStatement;
 import com.jitrace.chain.entry.OwnerClaimStatement;
 import com.jitrace.chain.entry.OwnerTransferStatement;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class OwnershipRulesTest {
-    private static final ItemName ITEM = new ItemName(REF, 3);
+    private static final ItemReference ITEM = new ItemReference(REF, 3);
     private static final EventDetails AT_SHOP =
             EventDetails.none().withAuth(AUTH_SHOP).withPlace(EventPlace.of("FR-IDF"));
     private final World world = new World().started();
@@ -52,7 +52,7 @@ class OwnershipRulesTest {
         return key(name).publicKey().base64();
     }
 
-    private OwnerClaimStatement claim(ItemName item, String owner, long q) {
+    private OwnerClaimStatement claim(ItemReference item, String owner, long q) {
         byte[] content = OwnerClaimStatement.signed(world.genesis.chainId(), item, pub(owner), q);
         return new OwnerClaimStatement(
                 item, Optional.empty(), pub(owner), sign(key(owner), DomainSeparationTag.CLAIM, content));
@@ -89,15 +89,15 @@ class OwnershipRulesTest {
 
     @Test
     void aClaimBeforeTheSaleIsFlagged() {
-        world.allowed("brand", claim(new ItemName(REF, 4), "anna", 0));
+        world.allowed("brand", claim(new ItemReference(REF, 4), "anna", 0));
         assertThat(world.item(4).texts("f")).containsExactly("claim-before-sale");
-        assertThat(world.refused("brand", claim(new ItemName(REF, 100), "anna", 0)))
+        assertThat(world.refused("brand", claim(new ItemReference(REF, 100), "anna", 0)))
                 .isEqualTo(RefusalReason.FIELD);
     }
 
     @Test
     void aRelayClaimsUnderItsAuthorisation() {
-        world.allowed("brand", auth(id("relay"), CARRIER, AuthorisedAct.CLAIM));
+        world.allowed("brand", auth(id("relay"), CARRIER, AuthorisableAct.CLAIM));
         OwnerClaimStatement direct = claim(ITEM, "anna", 0);
         world.allowed("carrier", new OwnerClaimStatement(ITEM, Optional.of(id("relay")), direct.k(), direct.sig()));
     }
@@ -139,7 +139,7 @@ class OwnershipRulesTest {
                 .isEqualTo(RefusalReason.STATE);
         assertThat(world.refused("shop", transfer("anna", "bob", 0, world.time + 50)))
                 .isEqualTo(RefusalReason.OWNER_SIGNATURE);
-        assertThat(world.refused("brand", claim(new ItemName("ZZZZZ", 1), "anna", 0)))
+        assertThat(world.refused("brand", claim(new ItemReference("ZZZZZ", 1), "anna", 0)))
                 .isEqualTo(RefusalReason.UNKNOWN);
     }
 

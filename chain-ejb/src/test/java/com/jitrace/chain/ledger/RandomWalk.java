@@ -13,25 +13,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.entry.AssembleStatement;
 import com.jitrace.chain.entry.AssemblyStatement;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchRefusal;
 import com.jitrace.chain.entry.CancelStatement;
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.ChainEntryReference;
 import com.jitrace.chain.entry.CorrectStatement;
 import com.jitrace.chain.entry.CountedPartsStatement;
 import com.jitrace.chain.entry.DestroyStatement;
 import com.jitrace.chain.entry.DisassembleStatement;
-import com.jitrace.chain.entry.EntryName;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.EventPlace;
 import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.IssueCodesStatement;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.LotStatement;
 import com.jitrace.chain.entry.ObserveStatement;
 import com.jitrace.chain.entry.OwnerClaimStatement;
-import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackGoodsStatement;
 import com.jitrace.chain.entry.PackingStatement.Contents;
 import com.jitrace.chain.entry.ReceiveStatement;
 import com.jitrace.chain.entry.ReturnStatement;
@@ -61,7 +61,7 @@ final class RandomWalk {
     private final Random random;
     private final World world = new World().started();
     private final Sketch sketch = new Sketch(ITEMS);
-    private final List<EntryName> said = new ArrayList<>();
+    private final List<ChainEntryReference> said = new ArrayList<>();
     private final List<String> authors = new ArrayList<>();
     private final Map<String, Integer> taken;
     private long issued = 100;
@@ -70,22 +70,22 @@ final class RandomWalk {
     RandomWalk(long seed, Map<String, Integer> taken) {
         this.taken = taken;
         random = new Random(seed);
-        List<AuthorisedAct> all = List.of(
-                AuthorisedAct.ASSEMBLE,
-                AuthorisedAct.CANCEL,
-                AuthorisedAct.CORRECT,
-                AuthorisedAct.DESTROY,
-                AuthorisedAct.DISASSEMBLE,
-                AuthorisedAct.OBSERVE,
-                AuthorisedAct.PACK,
-                AuthorisedAct.RECEIVE,
-                AuthorisedAct.RETURN,
-                AuthorisedAct.SELL,
-                AuthorisedAct.SHIP,
-                AuthorisedAct.STOCK,
-                AuthorisedAct.UNPACK);
+        List<AuthorisableAct> all = List.of(
+                AuthorisableAct.ASSEMBLE,
+                AuthorisableAct.CANCEL,
+                AuthorisableAct.CORRECT,
+                AuthorisableAct.DESTROY,
+                AuthorisableAct.DISASSEMBLE,
+                AuthorisableAct.OBSERVE,
+                AuthorisableAct.PACK,
+                AuthorisableAct.RECEIVE,
+                AuthorisableAct.RETURN,
+                AuthorisableAct.SELL,
+                AuthorisableAct.SHIP,
+                AuthorisableAct.STOCK,
+                AuthorisableAct.UNPACK);
         for (String party : List.of(SHOP, CARRIER)) {
-            world.allowed("brand", auth(id("all of " + party), party, all.toArray(new AuthorisedAct[0])));
+            world.allowed("brand", auth(id("all of " + party), party, all.toArray(new AuthorisableAct[0])));
         }
         world.allowed("brand", new LotStatement(LOT, PRODUCT, Optional.empty()));
         sketch.items.forEach((index, thing) -> thing.history.add(Hash.ZERO));
@@ -131,13 +131,13 @@ final class RandomWalk {
     }
 
     /** One of the author's last entries. */
-    private EntryName last(String author) {
+    private ChainEntryReference last(String author) {
         for (int i = said.size() - 1; i >= Math.max(0, said.size() - 6); i--) {
             if (authors.get(i).equals(author) && random.nextInt(3) > 0) {
                 return said.get(i);
             }
         }
-        return said.isEmpty() ? new EntryName("0".repeat(64), 0) : one(said);
+        return said.isEmpty() ? new ChainEntryReference("0".repeat(64), 0) : one(said);
     }
 
     private Statement packed(boolean into, int first, String unit, String author) {
@@ -145,11 +145,11 @@ final class RandomWalk {
         return contents.units().contains(unit)
                 ? new ObserveStatement(EventGoods.unit(unit), "inspection", details(author))
                 : into
-                        ? new PackStatement(unit, contents, details(author))
+                        ? new PackGoodsStatement(unit, contents, details(author))
                         : new UnpackStatement(unit, contents, details(author));
     }
 
-    private Statement built(boolean into, int first, ItemName parent, String author) {
+    private Statement built(boolean into, int first, ItemReference parent, String author) {
         List<AssemblyStatement.Quantity> screws =
                 random.nextBoolean() ? List.of(new AssemblyStatement.Quantity(LOT, 1 + random.nextInt(5))) : List.of();
         boolean items = screws.isEmpty() || random.nextBoolean();
@@ -167,7 +167,7 @@ final class RandomWalk {
     }
 
     private Statement claimed(int index) {
-        ItemName name = new ItemName(REF, index);
+        ItemReference name = new ItemReference(REF, index);
         String k = key("anna").publicKey().base64();
         long q = world.item(index).optionalWhole("q").orElse(0L);
         byte[] content =
@@ -226,7 +226,7 @@ final class RandomWalk {
         String author = whoCould(whole ? sketch.unit(unit) : item, act.equals("receive"));
         Statement statement = switch (act) {
             case "pack", "unpack" -> packed(act.equals("pack"), first, unit, author);
-            case "assemble" -> built(true, first, new ItemName(REF, random.nextInt(6)), author);
+            case "assemble" -> built(true, first, new ItemReference(REF, random.nextInt(6)), author);
             case "disassemble" -> built(false, first, consumer(item), author);
             case "stock" -> flowed(author);
             case "claim" -> random.nextInt(4) == 0 ? claimed(first) : flowed(author);
@@ -239,8 +239,8 @@ final class RandomWalk {
                 statement);
     }
 
-    private static ItemName consumer(Sketch.Thing item) {
-        return item.inside.contains("/") ? ItemName.parse(item.inside) : new ItemName(REF, 0);
+    private static ItemReference consumer(Sketch.Thing item) {
+        return item.inside.contains("/") ? ItemReference.parse(item.inside) : new ItemReference(REF, 0);
     }
 
     private void say(String author, Statement statement) {
@@ -253,7 +253,7 @@ final class RandomWalk {
             return;
         }
         taken.merge(statement.type(), 1, Integer::sum);
-        EntryName name = new EntryName(batch.batchId(), 0);
+        ChainEntryReference name = new ChainEntryReference(batch.batchId(), 0);
         sketch.draw(
                 statement, author, name, MerkleLogTree.leafHash(batch.entries().get(0)));
         issued += statement instanceof IssueCodesStatement issue ? issue.count() : 0;
@@ -268,7 +268,7 @@ final class RandomWalk {
                 world.genesis.chainId(),
                 BRAND,
                 new ExecutionTime(1, world.time),
-                new UndoRecord(Hash.ZERO));
+                new EntryUndoValues(Hash.ZERO));
         sketch.items.forEach((index, thing) -> {
             LedgerItem item = new LedgerItem(world.item(index));
             CustodyRules holding = CustodyRules.of(reader, item);

@@ -1,6 +1,6 @@
 package com.jitrace.chain.ledger;
 
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.OwnerClaimStatement;
 import com.jitrace.chain.entry.OwnerRecoveryStatement;
 import com.jitrace.chain.entry.OwnerSignedStatement;
@@ -12,7 +12,7 @@ import java.util.Base64;
 import java.util.Optional;
 
 /** A person who signs for one item of a {@link World}, always with its present owner sequence. */
-record SigningOwner(World world, ItemName item, SecretKey secret) {
+record SigningOwner(World world, ItemReference item, SecretKey secret) {
     String key() {
         return secret.publicKey().base64();
     }

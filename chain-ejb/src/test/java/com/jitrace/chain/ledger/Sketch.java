@@ -6,16 +6,16 @@ import com.jitrace.chain.entry.AssembleStatement;
 import com.jitrace.chain.entry.AssemblyStatement;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.CancelStatement;
+import com.jitrace.chain.entry.ChainEntryReference;
 import com.jitrace.chain.entry.CorrectStatement;
 import com.jitrace.chain.entry.CountedPartsStatement;
 import com.jitrace.chain.entry.DestroyStatement;
 import com.jitrace.chain.entry.DisassembleStatement;
-import com.jitrace.chain.entry.EntryName;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.MovementStatement;
 import com.jitrace.chain.entry.OwnerClaimStatement;
-import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackGoodsStatement;
 import com.jitrace.chain.entry.PackingStatement;
 import com.jitrace.chain.entry.ReceiveStatement;
 import com.jitrace.chain.entry.ReturnStatement;
@@ -98,7 +98,7 @@ final class Sketch {
     }
 
     /** Applies an accepted statement. */
-    void draw(Statement statement, String author, EntryName name, Hash leaf) {
+    void draw(Statement statement, String author, ChainEntryReference name, Hash leaf) {
         if (statement instanceof MovementStatement movement) {
             List<Thing> named = movement.goods() instanceof EventGoods.Loose loose
                     ? things(loose.items())
@@ -183,7 +183,7 @@ final class Sketch {
         packing.contents().units().forEach(id -> contents.add(unit(id)));
         for (Thing thing : contents) {
             thing.about(name);
-            thing.inside = packing instanceof PackStatement ? packing.unit() : NOBODY;
+            thing.inside = packing instanceof PackGoodsStatement ? packing.unit() : NOBODY;
             thing.history.add(leaf);
         }
         unit.about(name);

@@ -11,18 +11,18 @@ import static com.jitrace.chain.ledger.World.id;
 import static com.jitrace.chain.ledger.World.items;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.CancelStatement;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.EventPlace;
 import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.IssueCodesStatement;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.LiftRecallStatement;
 import com.jitrace.chain.entry.ObserveStatement;
 import com.jitrace.chain.entry.OwnerClaimStatement;
-import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackGoodsStatement;
 import com.jitrace.chain.entry.PackingStatement.Contents;
 import com.jitrace.chain.entry.ProductStatement;
 import com.jitrace.chain.entry.RecallScope;
@@ -53,25 +53,25 @@ class UnitsTest {
                 auth(
                         id("shop units"),
                         SHOP,
-                        AuthorisedAct.OBSERVE,
-                        AuthorisedAct.PACK,
-                        AuthorisedAct.RECEIVE,
-                        AuthorisedAct.SELL,
-                        AuthorisedAct.SHIP,
-                        AuthorisedAct.UNPACK));
+                        AuthorisableAct.OBSERVE,
+                        AuthorisableAct.PACK,
+                        AuthorisableAct.RECEIVE,
+                        AuthorisableAct.SELL,
+                        AuthorisableAct.SHIP,
+                        AuthorisableAct.UNPACK));
     }
 
     private static Contents some(int first, int last) {
         return Contents.of((EventGoods.Loose) items(first, last));
     }
 
-    private static PackStatement pack(String unit, int first, int last) {
-        return new PackStatement(id(unit), some(first, last), NONE);
+    private static PackGoodsStatement pack(String unit, int first, int last) {
+        return new PackGoodsStatement(id(unit), some(first, last), NONE);
     }
 
-    private static PackStatement pack(String unit, String... units) {
+    private static PackGoodsStatement pack(String unit, String... units) {
         String[] ids = java.util.Arrays.stream(units).map(World::id).sorted().toArray(String[]::new);
-        return new PackStatement(id(unit), Contents.of(ids), NONE);
+        return new PackGoodsStatement(id(unit), Contents.of(ids), NONE);
     }
 
     private static EventGoods unit(String name) {
@@ -177,9 +177,9 @@ class UnitsTest {
         world.allowed("brand", pack("case", 0, 9), new CancelStatement(items(30, 30), NONE));
         assertThat(world.refused("brand", pack("other", 9, 10))).isEqualTo(RefusalReason.STATE);
         assertThat(world.refused("brand", pack("other", 30, 30))).isEqualTo(RefusalReason.STATE);
-        assertThat(world.refused("shop", new PackStatement(id("other"), some(40, 40), AT_SHOP)))
+        assertThat(world.refused("shop", new PackGoodsStatement(id("other"), some(40, 40), AT_SHOP)))
                 .isEqualTo(RefusalReason.CUSTODY);
-        assertThat(world.refused("shop", new PackStatement(id("other"), some(40, 40), NONE)))
+        assertThat(world.refused("shop", new PackGoodsStatement(id("other"), some(40, 40), NONE)))
                 .isEqualTo(RefusalReason.NOT_AUTHORISED);
         assertThat(world.refused("brand", pack("other", "no unit"))).isEqualTo(RefusalReason.UNKNOWN);
         assertThat(world.refused("brand", new UnpackStatement(id("no unit"), some(0, 0), NONE)))
@@ -227,12 +227,12 @@ class UnitsTest {
                     new ReleaseStatement(EventGoods.items(ref, IndexRanges.of(0, 0)), Optional.empty(), NONE));
         }
         for (int i = 0; i < 15; i++) {
-            world.allowed("brand", new PackStatement(id("mixed"), of("AAAA" + refs.charAt(i)), NONE));
+            world.allowed("brand", new PackGoodsStatement(id("mixed"), of("AAAA" + refs.charAt(i)), NONE));
         }
         world.allowed("brand", pack("mixed", 0, 0));
-        Statement seventeenth = new PackStatement(id("mixed"), of("AAAAS"), NONE);
+        Statement seventeenth = new PackGoodsStatement(id("mixed"), of("AAAAS"), NONE);
         assertThat(world.refused("brand", seventeenth)).isEqualTo(RefusalReason.LIMIT);
-        world.allowed("brand", new PackStatement(id("second"), of("AAAAS"), NONE));
+        world.allowed("brand", new PackGoodsStatement(id("second"), of("AAAAS"), NONE));
         assertThat(world.refused("brand", pack("mixed", "second"))).isEqualTo(RefusalReason.LIMIT);
     }
 
@@ -286,7 +286,7 @@ class UnitsTest {
     @Test
     void whoeverHasAPackedItemInHandMayClaimItOrEndIt() {
         palletAtTheShop();
-        ItemName name = new ItemName(REF, 1);
+        ItemReference name = new ItemReference(REF, 1);
         String k = World.key("anna").publicKey().base64();
         byte[] content =
                 DomainSeparationTag.CLAIM.before(OwnerClaimStatement.signed(world.genesis.chainId(), name, k, 0));
@@ -322,7 +322,7 @@ class UnitsTest {
                 new IssueCodesStatement("AAAAA", BRAND, 5, World.LICENCE, other, hash("root")),
                 new ReleaseStatement(EventGoods.items("AAAAA", IndexRanges.of(0, 4)), Optional.empty(), NONE),
                 pack("mixed", 0, 0),
-                new PackStatement(id("mixed"), of("AAAAA"), NONE),
+                new PackGoodsStatement(id("mixed"), of("AAAAA"), NONE),
                 new ShipStatement(unit("mixed"), SHOP, NONE));
         world.allowed(
                 "brand",
@@ -331,7 +331,7 @@ class UnitsTest {
                         SHOP,
                         List.of(PRODUCT),
                         List.of("*"),
-                        List.of(AuthorisedAct.RECEIVE),
+                        List.of(AuthorisableAct.RECEIVE),
                         0,
                         World.START * 2,
                         Optional.empty()));

@@ -6,7 +6,7 @@ import com.jitrace.chain.entry.ChainLimits;
 import com.jitrace.chain.entry.DisputeStatement;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventPlace;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.OwnerSignedStatement;
 import com.jitrace.chain.entry.RefusalReason;
 import com.jitrace.chain.entry.SellStatement;
@@ -14,7 +14,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class VoidingTest {
-    private static final ItemName ITEM = new ItemName(World.REF, 3);
+    private static final ItemReference ITEM = new ItemReference(World.REF, 3);
     private static final DisputeStatement MARK = new DisputeStatement(DisputeStatement.Kind.DISPUTE, ITEM);
     private static final DisputeStatement VOID = new DisputeStatement(DisputeStatement.Kind.VOID, ITEM);
     private static final SellStatement SALE =

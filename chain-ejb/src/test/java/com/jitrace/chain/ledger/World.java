@@ -3,16 +3,16 @@ package com.jitrace.chain.ledger;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.checkpoint.VerificationKey;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.AuthoriseStatement;
-import com.jitrace.chain.entry.AuthorisedAct;
 import com.jitrace.chain.entry.BatchRefusal;
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.CodeLicenceStatement;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.GovernanceStatement;
 import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.IssueCodesStatement;
-import com.jitrace.chain.entry.LicenceStatement;
 import com.jitrace.chain.entry.NewPartyStatement;
 import com.jitrace.chain.entry.ProductStatement;
 import com.jitrace.chain.entry.RefusalReason;
@@ -22,7 +22,7 @@ import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.merkle.ItemMerkleTree;
 import com.jitrace.chain.merkle.StateMerkleTree;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.GovernanceOperatorSet;
 import com.jitrace.chain.signing.ParsedBatch;
 import com.jitrace.chain.signing.PublicKey;
 import com.jitrace.chain.signing.SecretKey;
@@ -106,7 +106,7 @@ public final class World {
     }
 
     public static Statement approved(GovernanceStatement statement, String chainId) {
-        return OperatorSet.sign(statement, chainId, "op1", key("operator"));
+        return GovernanceOperatorSet.sign(statement, chainId, "op1", key("operator"));
     }
 
     public static NewPartyStatement party(String name) {
@@ -125,13 +125,13 @@ public final class World {
         return new IssueCodesStatement(ref, BRAND, count, LICENCE, PRODUCT, hash("root"));
     }
 
-    public static AuthoriseStatement auth(String auth, String to, AuthorisedAct... acts) {
+    public static AuthoriseStatement auth(String auth, String to, AuthorisableAct... acts) {
         return new AuthoriseStatement(
                 auth, to, List.of("*"), List.of("*"), List.of(acts), 0, START * 2, Optional.empty());
     }
 
-    public static LicenceStatement licence(long granted) {
-        return new LicenceStatement(List.of(), LICENCE, BRAND, granted, START + 1_000_000);
+    public static CodeLicenceStatement licence(long granted) {
+        return new CodeLicenceStatement(List.of(), LICENCE, BRAND, granted, START + 1_000_000);
     }
 
     public static EventGoods items(int first, int last) {
@@ -150,11 +150,13 @@ public final class World {
                 auth(
                         AUTH_SHOP,
                         SHOP,
-                        AuthorisedAct.RECEIVE,
-                        AuthorisedAct.RETURN,
-                        AuthorisedAct.SELL,
-                        AuthorisedAct.SHIP));
-        allowed("brand", auth(AUTH_CARRIER, CARRIER, AuthorisedAct.CANCEL, AuthorisedAct.RECEIVE, AuthorisedAct.SHIP));
+                        AuthorisableAct.RECEIVE,
+                        AuthorisableAct.RETURN,
+                        AuthorisableAct.SELL,
+                        AuthorisableAct.SHIP));
+        allowed(
+                "brand",
+                auth(AUTH_CARRIER, CARRIER, AuthorisableAct.CANCEL, AuthorisableAct.RECEIVE, AuthorisableAct.SHIP));
         return this;
     }
 

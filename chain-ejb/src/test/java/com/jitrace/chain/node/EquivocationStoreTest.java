@@ -16,7 +16,7 @@ class EquivocationStoreTest {
 
     @Test
     void aLieOutlivesTheProcessAndTheFirstProofStays() {
-        EvidenceStore store = EvidenceStore.memory();
+        EquivocationEvidenceStorage store = EquivocationEvidenceStorage.memory();
         new EquivocationStore(store).add(LIE);
         EquivocationStore again = new EquivocationStore(store);
         again.add(new Equivocation(LIE.vkey(), "third", "fourth"));
@@ -26,7 +26,7 @@ class EquivocationStoreTest {
 
     @Test
     void whatIsDamagedHidesNothingElse() throws IOException {
-        EvidenceStore store = EvidenceStore.memory();
+        EquivocationEvidenceStorage store = EquivocationEvidenceStorage.memory();
         store.keep("00", "{\"first\":1}".getBytes(StandardCharsets.US_ASCII));
         store.keep("01", "torn".getBytes(StandardCharsets.US_ASCII));
         new EquivocationStore(store).add(LIE);

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.checkpoint.VerificationKey;
+import com.jitrace.chain.gateway.ChainNetworkStatus;
 import com.jitrace.chain.gateway.ChainStandstill;
-import com.jitrace.chain.gateway.NetworkState;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.node.peer.PeerMessage;
 import com.jitrace.chain.node.peer.PeerStates;
@@ -51,7 +51,7 @@ class NetworkStateBuilderTest {
         }
     }
 
-    private static NetworkState.Validator named(Node node, String name) {
+    private static ChainNetworkStatus.Validator named(Node node, String name) {
         return node.network().validators().stream()
                 .filter(v -> v.name().equals(name))
                 .findFirst()
@@ -108,14 +108,14 @@ class NetworkStateBuilderTest {
         lags.certified(999, 5_000);
         assertThat(lags.median()).as("a block that was only caught up").isEmpty();
         lags.certified(1_000, 900);
-        assertThat(lags.median()).contains(new NetworkState.Finality(0, 1));
+        assertThat(lags.median()).contains(new ChainNetworkStatus.Finality(0, 1));
         lags.certified(1_000, 1_500);
         lags.certified(1_000, 1_040);
-        assertThat(lags.median()).contains(new NetworkState.Finality(40, 3));
+        assertThat(lags.median()).contains(new ChainNetworkStatus.Finality(40, 3));
         for (int i = 0; i < FinalityLatency.BLOCKS_MAX; i++) {
             lags.certified(1_000, 1_007);
         }
-        assertThat(lags.median()).contains(new NetworkState.Finality(7, FinalityLatency.BLOCKS_MAX));
+        assertThat(lags.median()).contains(new ChainNetworkStatus.Finality(7, FinalityLatency.BLOCKS_MAX));
     }
 
     @Test

@@ -13,7 +13,7 @@ import com.jitrace.chain.entry.ValidatorChangeStatement;
 import com.jitrace.chain.gateway.BatchOutcome;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.GovernanceOperatorSet;
 import com.jitrace.chain.signing.SignedBatch;
 import java.time.Clock;
 import java.util.List;
@@ -35,7 +35,7 @@ class OutsiderTest {
     }
 
     private static Statement approved(Node node, GovernanceStatement statement) {
-        return OperatorSet.sign(statement, node.genesis().chainId(), "op1", World.key("operator"));
+        return GovernanceOperatorSet.sign(statement, node.genesis().chainId(), "op1", World.key("operator"));
     }
 
     /** One vote is no quorum of two: the node halts, and final blocks stay. */
@@ -69,7 +69,7 @@ class OutsiderTest {
         BlockPipeline chain = new BlockPipeline(parts, world.ledger, id -> Optional.empty(), new Unwatched());
         chain.recover();
         String set = world.genesis.validatorSet().hash().hex();
-        new ProposalIntake(parts, chain, (term, fault) -> {
+        new BlockProposalVoteDecider(parts, chain, (term, fault) -> {
                     throw new AssertionError(fault);
                 })
                 .ordered(

@@ -2,8 +2,8 @@ package com.jitrace.chain.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.chain.gateway.ChainNetworkStatus;
 import com.jitrace.chain.gateway.LeaderFault;
-import com.jitrace.chain.gateway.NetworkState;
 import com.jitrace.chain.node.peer.PeerMessage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,7 +48,7 @@ class ShunningTest extends Cluster {
         turns(15);
         assertThat(member("v4").shunned).isEmpty();
         assertThat(member("v4").node().network().shunned())
-                .containsExactly(new NetworkState.Shunned("v1", LeaderFault.INVALID_BLOCK, at, false));
+                .containsExactly(new ChainNetworkStatus.Shunned("v1", LeaderFault.INVALID_BLOCK, at, false));
     }
 
     @Test

@@ -136,21 +136,21 @@ class SigningTest {
 
     @Test
     void operatorsApproveOnlyTogether() {
-        OperatorSet operators = new OperatorSet(
+        GovernanceOperatorSet operators = new GovernanceOperatorSet(
                 Map.of("op1", key(1).publicKey(), "op2", key(2).publicKey(), "op3", key(3).publicKey()), 2);
         NewKeyStatement bare =
                 new NewKeyStatement(List.of(), ID, ID, KEY.publicKey().base64());
-        var one = OperatorSet.sign(bare, CHAIN, "op1", key(1));
-        var two = OperatorSet.sign(one, CHAIN, "op2", key(2));
+        var one = GovernanceOperatorSet.sign(bare, CHAIN, "op1", key(1));
+        var two = GovernanceOperatorSet.sign(one, CHAIN, "op2", key(2));
         assertThat(operators.approve(bare, CHAIN)).isFalse();
         assertThat(operators.approve(one, CHAIN)).isFalse();
-        assertThat(operators.approve(OperatorSet.sign(one, CHAIN, "op1", key(1)), CHAIN))
+        assertThat(operators.approve(GovernanceOperatorSet.sign(one, CHAIN, "op1", key(1)), CHAIN))
                 .isFalse();
         assertThat(operators.approve(two, CHAIN)).isTrue();
         assertThat(operators.approve(two, "b".repeat(64))).isFalse();
-        assertThat(operators.approve(OperatorSet.sign(one, CHAIN, "op2", key(3)), CHAIN))
+        assertThat(operators.approve(GovernanceOperatorSet.sign(one, CHAIN, "op2", key(3)), CHAIN))
                 .isFalse();
-        assertThat(operators.approve(OperatorSet.sign(two, CHAIN, "stranger", key(4)), CHAIN))
+        assertThat(operators.approve(GovernanceOperatorSet.sign(two, CHAIN, "stranger", key(4)), CHAIN))
                 .isFalse();
         NewPartyStatement other = NewPartyStatement.brand(
                 ID, "Other", List.of(), ID, KEY.publicKey().base64());

@@ -10,8 +10,8 @@ import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.entry.BatchHeader;
 import com.jitrace.chain.entry.BlockHeader;
 import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.entry.CodeLicenceStatement;
 import com.jitrace.chain.entry.IssueCodesStatement;
-import com.jitrace.chain.entry.LicenceStatement;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.gateway.BatchOutcome;
 import com.jitrace.chain.gateway.CertifiedBlock;
@@ -148,7 +148,7 @@ final class Audit {
     }
 
     private void codes(String at, Statement statement) {
-        if (statement instanceof LicenceStatement licence) {
+        if (statement instanceof CodeLicenceStatement licence) {
             granted.put(licence.licence(), licence.granted());
         } else if (statement instanceof IssueCodesStatement issue) {
             long sum = issued.merge(issue.licence(), (long) issue.count(), Long::sum);

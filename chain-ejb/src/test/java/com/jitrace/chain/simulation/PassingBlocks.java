@@ -1,6 +1,6 @@
 package com.jitrace.chain.simulation;
 
-import com.jitrace.chain.gateway.NetworkState;
+import com.jitrace.chain.gateway.ChainNetworkStatus;
 import com.jitrace.chain.node.BlockStore;
 import com.jitrace.chain.validator.SigningWatermark;
 import java.io.IOException;
@@ -35,7 +35,7 @@ public class PassingBlocks implements BlockStore {
     }
 
     @Override
-    public Optional<NetworkState.Disk> disk() throws IOException {
+    public Optional<ChainNetworkStatus.Disk> disk() throws IOException {
         return blocks.disk();
     }
 

@@ -9,11 +9,11 @@ import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.NoteSignatureLine;
 import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.checkpoint.VerificationKey;
+import com.jitrace.chain.entry.CodeLicenceStatement;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.GovernanceStatement;
 import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.IssueCodesStatement;
-import com.jitrace.chain.entry.LicenceStatement;
 import com.jitrace.chain.entry.NewPartyStatement;
 import com.jitrace.chain.entry.ProductStatement;
 import com.jitrace.chain.entry.ReleaseStatement;
@@ -24,7 +24,7 @@ import com.jitrace.chain.ledger.StateOverlay;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.node.MemoryState;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.GovernanceOperatorSet;
 import com.jitrace.chain.signing.ParsedBatch;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
@@ -67,7 +67,8 @@ public final class FixedChain {
         Ledger.begin(start, genesis);
         start.seal();
         state.begin(tip, start);
-        LicenceStatement licence = new LicenceStatement(List.of(), LICENCE, BRAND, 1_000, TIME + 31_536_000_000L);
+        CodeLicenceStatement licence =
+                new CodeLicenceStatement(List.of(), LICENCE, BRAND, 1_000, TIME + 31_536_000_000L);
         ProductStatement product = new ProductStatement(
                 PRODUCT, Optional.of(Hash.over(ascii(GTIN)).hex()), Optional.of(hash("gtin commit")), hash("sheet"));
         IssueCodesStatement issue = new IssueCodesStatement(REF, BRAND, COUNT, LICENCE, PRODUCT, hash("batch root"));
@@ -123,7 +124,7 @@ public final class FixedChain {
     }
 
     private Statement approved(GovernanceStatement statement) {
-        return OperatorSet.sign(statement, genesis.chainId(), "op1", seed(9));
+        return GovernanceOperatorSet.sign(statement, genesis.chainId(), "op1", seed(9));
     }
 
     private SignedBatch batch(String author, Statement... statements) {

@@ -7,7 +7,7 @@ import static com.jitrace.chain.vectors.VectorFile.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.OwnerClaimStatement;
 import com.jitrace.chain.entry.OwnerTransferStatement;
 import com.jitrace.chain.gateway.BatchReceipt;
@@ -53,7 +53,7 @@ class OwnerVectorsTest {
     }
 
     /** An owner has one key per item: HKDF-SHA-256 of the owner's secret, without salt, with info "jitrace/v1/owner/" and the item. */
-    private static SecretKey owner(String secret, ItemName item) {
+    private static SecretKey owner(String secret, ItemReference item) {
         HKDFBytesGenerator hkdf = new HKDFBytesGenerator(new SHA256Digest());
         hkdf.init(new HKDFParameters(
                 HexFormat.of().parseHex(secret), new byte[0], FixedChain.ascii("jitrace/v1/owner/" + item)));
@@ -65,7 +65,7 @@ class OwnerVectorsTest {
     @Test
     void ownersSignatures() throws Exception {
         String chainId = new FixedChain().genesis.chainId();
-        ItemName item = ItemName.parse(FixedChain.REF + "/3");
+        ItemReference item = ItemReference.parse(FixedChain.REF + "/3");
         SecretKey owner = owner(OWNER_SECRET, item);
         SecretKey taker = owner(TAKER_SECRET, item);
         SecretKey invite = FixedChain.key("invite");

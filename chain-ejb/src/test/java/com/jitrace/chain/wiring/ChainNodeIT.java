@@ -26,7 +26,7 @@ class ChainNodeIT extends GatewayContract {
 
     @Override
     protected SecretKey operator() throws IOException {
-        return SeedFile.read(home.resolve("operators/op1.seed"));
+        return KeySeedFile.read(home.resolve("operators/op1.seed"));
     }
 
     @Override

@@ -23,7 +23,7 @@ class ChainNodeRefusalTest extends RefusalContract {
 
     @Override
     protected SecretKey operator() throws IOException {
-        return SeedFile.read(home.resolve("operators/op1.seed"));
+        return KeySeedFile.read(home.resolve("operators/op1.seed"));
     }
 
     @Override

@@ -12,11 +12,11 @@ import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.gateway.BatchOutcome;
 import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.gateway.CertifiedBlock;
+import com.jitrace.chain.gateway.ChainNetworkStatus;
 import com.jitrace.chain.gateway.ChainStandstill;
-import com.jitrace.chain.gateway.NetworkState;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.GovernanceOperatorSet;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
 import java.io.IOException;
@@ -57,7 +57,8 @@ class FollowerIT {
                 .sign(
                         id("nonce " + name),
                         System.currentTimeMillis() + 300_000,
-                        List.of(OperatorSet.sign(party(name), to.genesis().chainId(), "op1", operator)));
+                        List.of(GovernanceOperatorSet.sign(
+                                party(name), to.genesis().chainId(), "op1", operator)));
     }
 
     private static boolean isFinal(Node at, SignedBatch batch) {
@@ -69,7 +70,7 @@ class FollowerIT {
         List<Path> homes =
                 Stream.of("v1", "v2", "v3", "v4").map(folder::resolve).toList();
         Genesis genesis = OwnPorts.network(homes, ORIGIN, 1);
-        SecretKey operator = SeedFile.read(homes.get(0).resolve("operators/op1.seed"));
+        SecretKey operator = KeySeedFile.read(homes.get(0).resolve("operators/op1.seed"));
         for (Path home : homes) {
             validators.add(open(home));
         }
@@ -84,10 +85,10 @@ class FollowerIT {
         try (ChainNode opened = open(folder.resolve("auditor"))) {
             Node auditor = opened.node();
             Four.await("the auditor follows", () -> auditor.head().height() > 0);
-            NetworkState seen = auditor.network();
+            ChainNetworkStatus seen = auditor.network();
             assertThat(seen.self()).isEqualTo(joined.vkey().name());
             assertThat(seen.validating()).isFalse();
-            assertThat(seen.validators()).hasSize(4).noneMatch(NetworkState.Validator::self);
+            assertThat(seen.validators()).hasSize(4).noneMatch(ChainNetworkStatus.Validator::self);
             assertThat(first.network().validating()).isTrue();
 
             SignedBatch batch = introduction(auditor, "brand", operator);
@@ -146,7 +147,7 @@ class FollowerIT {
             Four.await("final at both", () -> isFinal(first.node(), after) && isFinal(second.node(), after));
             assertThat(second.node().network().validating()).isFalse();
             assertThat(first.node().network().followers())
-                    .extracting(NetworkState.Follower::name)
+                    .extracting(ChainNetworkStatus.Follower::name)
                     .containsExactly(joined.vkey().name());
         }
         assertThat(Electorate.verify(home)).contains("exit code 0");
@@ -154,7 +155,7 @@ class FollowerIT {
     }
 
     private static SecretKey operator(Path home) throws IOException {
-        return SeedFile.read(home.resolve("operators/op1.seed"));
+        return KeySeedFile.read(home.resolve("operators/op1.seed"));
     }
 
     /**

@@ -15,7 +15,7 @@ import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.gateway.ChainHead;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.GovernanceOperatorSet;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
 import java.io.BufferedReader;
@@ -76,7 +76,7 @@ public final class FourSubject {
                 new NodeSettings(Path.of(arguments[0]), "four.test/jitrace", false),
                 Clock.offset(Clock.systemUTC(), Duration.ofMillis(Long.parseLong(arguments[4]))));
         FourSubject subject = new FourSubject(
-                opened.node(), SeedFile.read(Path.of(arguments[1])), arguments[2], Long.parseLong(arguments[3]));
+                opened.node(), KeySeedFile.read(Path.of(arguments[1])), arguments[2], Long.parseLong(arguments[3]));
         System.out.println("UP " + opened.node().head().height() + ".");
         if (subject.everyMillis > 0) {
             subject.begin();
@@ -133,7 +133,8 @@ public final class FourSubject {
             }
         }
         SignedBatch batch = signed(
-                "change " + words[1], OperatorSet.sign(change, node.genesis().chainId(), "op1", operator));
+                "change " + words[1],
+                GovernanceOperatorSet.sign(change, node.genesis().chainId(), "op1", operator));
         BatchSubmissionResult answer = taken(batch);
         BatchOutcome outcome = node.outcome(batch.batchId());
         while (answer instanceof BatchSubmissionResult.Accepted
@@ -204,7 +205,7 @@ public final class FourSubject {
     }
 
     private Statement party(String name) {
-        return OperatorSet.sign(
+        return GovernanceOperatorSet.sign(
                 NewPartyStatement.brand(
                         id(name),
                         name,

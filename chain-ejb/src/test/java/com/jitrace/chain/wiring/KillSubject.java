@@ -8,7 +8,7 @@ import com.jitrace.chain.gateway.BatchOutcome;
 import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.GovernanceOperatorSet;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ public final class KillSubject {
         Path home = Path.of(arguments[0]);
         ChainNode opened = ChainNode.open(NodeSettings.at(home));
         Node node = opened.node();
-        SecretKey operator = SeedFile.read(home.resolve("operators/op1.seed"));
+        SecretKey operator = KeySeedFile.read(home.resolve("operators/op1.seed"));
         Deque<String> sent = new ArrayDeque<>();
         for (int i = 0; node.head().haltReason().isEmpty(); i++) {
             String name = "round " + arguments[1] + " party " + i;
@@ -35,7 +35,8 @@ public final class KillSubject {
                     .sign(
                             id("nonce " + name),
                             System.currentTimeMillis() + 300_000,
-                            List.of(OperatorSet.sign(party(name), node.genesis().chainId(), "op1", operator)));
+                            List.of(GovernanceOperatorSet.sign(
+                                    party(name), node.genesis().chainId(), "op1", operator)));
             if (node.submit(batch) instanceof BatchSubmissionResult.Accepted) {
                 sent.add(batch.batchId());
             }

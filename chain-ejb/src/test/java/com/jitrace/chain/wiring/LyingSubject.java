@@ -39,7 +39,7 @@ public final class LyingSubject implements ClientInterceptor, InternalConfigurat
     public static void main(String[] arguments) throws Exception {
         System.setProperty(HOME, arguments[0]);
         List<String> others = List.copyOf(
-                NetworkAddresses.read(Path.of(arguments[0], "chain")).others().keySet());
+                ChainNodeAddresses.read(Path.of(arguments[0], "chain")).others().keySet());
         InternalConfiguratorRegistry.setConfigurators(List.of(new LyingSubject(others)));
         FourSubject.main(arguments);
     }

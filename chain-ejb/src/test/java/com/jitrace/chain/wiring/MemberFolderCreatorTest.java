@@ -29,8 +29,8 @@ class MemberFolderCreatorTest {
                 1);
     }
 
-    private NetworkAddresses known(String home) throws IOException {
-        return NetworkAddresses.read(folder.resolve(home).resolve("chain"));
+    private ChainNodeAddresses known(String home) throws IOException {
+        return ChainNodeAddresses.read(folder.resolve(home).resolve("chain"));
     }
 
     @Test
@@ -38,7 +38,7 @@ class MemberFolderCreatorTest {
         MemberFolderCreator.Joined joined = MemberFolderCreator.join(folder.resolve("e"), folder.resolve("b"));
         assertThat(joined.vkey().name()).isEqualTo("v5.test/net");
         assertThat(Files.readAllBytes(folder.resolve("e/chain/genesis.json"))).isEqualTo(genesis.canonical());
-        NetworkAddresses network = known("e");
+        ChainNodeAddresses network = known("e");
         assertThat(network.self()).isEqualTo("v5.test/net");
         assertThat(network.orderPorts())
                 .containsOnlyKeys("v1.test/net", "v2.test/net", "v3.test/net", "v4.test/net", "v5.test/net");

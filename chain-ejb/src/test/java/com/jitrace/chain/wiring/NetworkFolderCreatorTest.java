@@ -34,7 +34,7 @@ class NetworkFolderCreatorTest {
         for (Path home : homes()) {
             Path chain = home.resolve("chain");
             assertThat(Files.readAllBytes(chain.resolve("genesis.json"))).isEqualTo(genesis.canonical());
-            NetworkAddresses network = NetworkAddresses.read(chain);
+            ChainNodeAddresses network = ChainNodeAddresses.read(chain);
             selves.add(network.self());
             ports.addAll(network.orderPorts().values());
             network.nodes().forEach(n -> ports.add(n.peer()));
@@ -62,9 +62,9 @@ class NetworkFolderCreatorTest {
         Files.delete(folder.resolve("b/chain/network.json"));
         assertThat(NetworkFolderCreator.create(homes(), "test.example/net", 2).canonical())
                 .isEqualTo(genesis.canonical());
-        assertThat(NetworkAddresses.read(folder.resolve("a/chain")).nodes())
-                .isEqualTo(NetworkAddresses.read(folder.resolve("b/chain")).nodes())
-                .isEqualTo(NetworkAddresses.read(folder.resolve("d/chain")).nodes());
+        assertThat(ChainNodeAddresses.read(folder.resolve("a/chain")).nodes())
+                .isEqualTo(ChainNodeAddresses.read(folder.resolve("b/chain")).nodes())
+                .isEqualTo(ChainNodeAddresses.read(folder.resolve("d/chain")).nodes());
     }
 
     @Test
@@ -95,7 +95,7 @@ class NetworkFolderCreatorTest {
         Path file = folder.resolve("b/chain/network.json");
         Files.writeString(file, "{\"nodes\":[],\"self\":\"v2\"}");
         assertThatIOException()
-                .isThrownBy(() -> NetworkAddresses.read(folder.resolve("b/chain")))
+                .isThrownBy(() -> ChainNodeAddresses.read(folder.resolve("b/chain")))
                 .withMessageContaining("network.json")
                 .withMessageContaining("v2 is none of the nodes");
     }

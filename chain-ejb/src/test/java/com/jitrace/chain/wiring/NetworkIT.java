@@ -87,12 +87,13 @@ class NetworkIT {
                 Stream.of("v1", "v2", "v3", "v4").map(folder::resolve).toList();
         Genesis genesis = OwnPorts.network(homes, ORIGIN, 1);
         VerificationKey liarKey = genesis.validators().get(1);
-        SecretKey secret = SeedFile.read(homes.get(1).resolve("chain/keys/vote.seed"));
+        SecretKey secret = KeySeedFile.read(homes.get(1).resolve("chain/keys/vote.seed"));
         try (ChainNode one = open(homes.get(0));
                 ChainNode three = open(homes.get(2));
                 StandaloneHttpServer server = new StandaloneHttpServer(new ChainHttpApi(one.node()), 0);
-                TcpPeers liar = new TcpPeers(NetworkAddresses.read(homes.get(1).resolve("chain"))
-                        .peers(genesis.chainId(), Optional.empty()))) {
+                TcpPeers liar =
+                        new TcpPeers(ChainNodeAddresses.read(homes.get(1).resolve("chain"))
+                                .peers(genesis.chainId(), Optional.empty()))) {
             String honest = genesis.validators().get(0).name();
             try (ChainNode four = open(homes.get(3))) {
                 assertThat(four.node().genesis().chainId()).isEqualTo(genesis.chainId());

@@ -29,14 +29,14 @@ public final class OwnPorts {
     /** Like {@link NetworkFolderCreator#create}, with ports of this JVM's share. */
     public static Genesis network(List<Path> homes, String origin, int operators) throws IOException {
         Genesis genesis = NetworkFolderCreator.create(homes, origin, operators);
-        List<NetworkAddresses.Place> places = new ArrayList<>();
-        for (NetworkAddresses.Place place :
-                NetworkAddresses.read(homes.getFirst().resolve("chain")).nodes()) {
-            places.add(new NetworkAddresses.Place(place.name(), next(), next()));
+        List<ChainNodeAddresses.Place> places = new ArrayList<>();
+        for (ChainNodeAddresses.Place place :
+                ChainNodeAddresses.read(homes.getFirst().resolve("chain")).nodes()) {
+            places.add(new ChainNodeAddresses.Place(place.name(), next(), next()));
         }
         for (Path home : homes) {
             Path chain = home.resolve("chain");
-            new NetworkAddresses(NetworkAddresses.read(chain).self(), places).write(chain);
+            new ChainNodeAddresses(ChainNodeAddresses.read(chain).self(), places).write(chain);
         }
         return genesis;
     }

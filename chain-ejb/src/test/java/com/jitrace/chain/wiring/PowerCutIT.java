@@ -10,7 +10,7 @@ import com.jitrace.chain.gateway.BatchOutcome;
 import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.GovernanceOperatorSet;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
 import com.jitrace.rules.TestSeed;
@@ -75,10 +75,10 @@ class PowerCutIT {
     }
 
     private void record(Node node, String round, int count, String place) throws IOException, InterruptedException {
-        SecretKey operator = SeedFile.read(home.resolve("operators/op1.seed"));
+        SecretKey operator = KeySeedFile.read(home.resolve("operators/op1.seed"));
         List<Statement> entries = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            entries.add(OperatorSet.sign(
+            entries.add(GovernanceOperatorSet.sign(
                     party(round + " party " + i), node.genesis().chainId(), "op1", operator));
         }
         String author = round + " party 0";

@@ -11,7 +11,7 @@ import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.gateway.ChainHead;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.GovernanceOperatorSet;
 import com.jitrace.chain.signing.SignedBatch;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,12 +33,13 @@ class RestartIT {
     Path home;
 
     private SignedBatch introduction(Node node, String name) throws IOException {
-        var operator = SeedFile.read(home.resolve("operators/op1.seed"));
+        var operator = KeySeedFile.read(home.resolve("operators/op1.seed"));
         return new BatchSigner(node.genesis().chainId(), id(name), id(name + " key"), key(name))
                 .sign(
                         id("nonce " + name),
                         System.currentTimeMillis() + 300_000,
-                        List.of(OperatorSet.sign(party(name), node.genesis().chainId(), "op1", operator)));
+                        List.of(GovernanceOperatorSet.sign(
+                                party(name), node.genesis().chainId(), "op1", operator)));
     }
 
     private static BatchOutcome.Final finalPlace(Node node, SignedBatch batch) throws InterruptedException {

@@ -67,7 +67,7 @@ class TlsIT {
         Map<String, String> certificates = new TreeMap<>();
         for (Four.Member member : four.members) {
             certificates.put(
-                    NetworkAddresses.read(member.home.resolve("chain")).self(),
+                    ChainNodeAddresses.read(member.home.resolve("chain")).self(),
                     MemberFolderCreator.certificate(member.home));
         }
         for (Four.Member member : four.members) {
@@ -86,8 +86,8 @@ class TlsIT {
             four.startAll();
             four.nextFinal();
 
-            NetworkAddresses network =
-                    NetworkAddresses.read(four.members.get(0).home.resolve("chain"));
+            ChainNodeAddresses network =
+                    ChainNodeAddresses.read(four.members.get(0).home.resolve("chain"));
             String chainId = four.genesis.chainId();
             String second = network.nodes().get(1).name();
             for (int port : new int[] {network.here().peer(), network.here().order()}) {
@@ -159,7 +159,7 @@ class TlsIT {
                     .withMessageContaining("has no certificate");
             secure(four);
             MemberFolderCreator.tell(home, second, "192.0.2.7", 9_001, 9_002, Optional.empty());
-            assertThat(NetworkAddresses.read(home.resolve("chain")).orderAddresses())
+            assertThat(ChainNodeAddresses.read(home.resolve("chain")).orderAddresses())
                     .containsEntry(second, "192.0.2.7:9001");
             // the node's certificate differs from the one that the network names
             Files.write(

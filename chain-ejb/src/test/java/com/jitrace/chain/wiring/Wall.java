@@ -32,16 +32,17 @@ final class Wall implements AutoCloseable {
         this.four = four;
         int n = four.members.size();
         this.parted = new boolean[n][n];
-        NetworkAddresses real = NetworkAddresses.read(four.members.get(0).home.resolve("chain"));
-        List<NetworkAddresses.Place> seen = new ArrayList<>();
+        ChainNodeAddresses real =
+                ChainNodeAddresses.read(four.members.get(0).home.resolve("chain"));
+        List<ChainNodeAddresses.Place> seen = new ArrayList<>();
         for (int to = 0; to < n; to++) {
-            NetworkAddresses.Place place = real.nodes().get(to);
-            seen.add(new NetworkAddresses.Place(place.name(), door(to, place.order()), door(to, place.peer())));
+            ChainNodeAddresses.Place place = real.nodes().get(to);
+            seen.add(new ChainNodeAddresses.Place(place.name(), door(to, place.order()), door(to, place.peer())));
         }
         for (int self = 0; self < n; self++) {
-            List<NetworkAddresses.Place> places = new ArrayList<>(seen);
+            List<ChainNodeAddresses.Place> places = new ArrayList<>(seen);
             places.set(self, real.nodes().get(self));
-            new NetworkAddresses(real.nodes().get(self).name(), places)
+            new ChainNodeAddresses(real.nodes().get(self).name(), places)
                     .write(four.members.get(self).home.resolve("chain"));
         }
     }

@@ -10,7 +10,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Writes the list of jars that the launcher's {@code SignedJarList} specifies and reads. */
+/** Writes the list of jars that the launcher's {@code SignedPluginJarManifest} specifies and reads. */
 public final class PackList {
     private static final int NAME_CHARACTERS_MAX = 200;
 

@@ -7,8 +7,8 @@ import com.jitrace.acceptance.browser.ChromiumFinder;
 import com.jitrace.acceptance.browser.ProofPanel;
 import com.jitrace.acceptance.browser.RestoreWalk;
 import com.jitrace.launcher.RunningPlatform;
-import com.jitrace.launcher.backup.BackupAccessFile;
 import com.jitrace.launcher.backup.BackupCommands;
+import com.jitrace.launcher.backup.CurrentSignInRightsFile;
 import com.jitrace.launcher.home.SecretFiles;
 import com.jitrace.launcher.process.DeadlinePoller;
 import com.jitrace.launcher.process.PortOwnerFinder;
@@ -169,7 +169,7 @@ class BackupIT {
     private static void awaitNextAccessFile(DemoSite site, Path folder) throws SQLException {
         Instant now = Instant.now().plusSeconds(1);
         try (Connection control = site.connect("")) {
-            Path file = BackupAccessFile.in(folder, control).file();
+            Path file = CurrentSignInRightsFile.in(folder, control).file();
             assertThat(DeadlinePoller.await(
                             Duration.ofMinutes(2), () -> momentOf(file).isAfter(now)))
                     .isTrue();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.ownership.SignedOwnerRequest;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.OwnerClaimStatement;
 import com.jitrace.chain.entry.OwnerSignedStatement;
 import com.jitrace.chain.entry.OwnerTransferStatement;
@@ -134,8 +134,8 @@ final class LaterTrade {
         return view(SOLD).getString("chain");
     }
 
-    private ItemName name(int index) {
-        return ItemName.parse(view(index).getString("item"));
+    private ItemReference name(int index) {
+        return ItemReference.parse(view(index).getString("item"));
     }
 
     private static SecretKey key(int number) {

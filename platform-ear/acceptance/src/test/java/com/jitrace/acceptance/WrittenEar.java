@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.launcher.cli.CommandLine;
-import com.jitrace.launcher.settings.ProgramFiles;
+import com.jitrace.launcher.settings.ProgramFileLocations;
 import com.jitrace.rules.OutsideData;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,9 +26,10 @@ final class WrittenEar {
 
     /** Its wine pack is that of the last release; without the outside data, it is today's. */
     static Path withWinePackFromFolder(Path place) throws IOException, InterruptedException {
-        Path packs = Running.root().resolve(ProgramFiles.CHECKOUT.packs());
+        Path packs = Running.root().resolve(ProgramFileLocations.CHECKOUT.packs());
         Files.createSymbolicLink(place.resolve("packs"), packs);
-        Files.createSymbolicLink(place.resolve("app"), Running.root().resolve(ProgramFiles.CHECKOUT.application()));
+        Files.createSymbolicLink(
+                place.resolve("app"), Running.root().resolve(ProgramFileLocations.CHECKOUT.application()));
         Path released = OutsideData.path(RELEASED_PACK);
         Path wine = Files.exists(released) ? released : packs.resolve("wine-pack.jar");
         Files.copy(wine, Files.createDirectories(place.resolve("plugins")).resolve("wine.jar"));

@@ -1,8 +1,8 @@
 package com.jitrace.launcher;
 
 import com.jitrace.launcher.home.DataFolder;
+import com.jitrace.launcher.placement.DatabaseMoveRecovery;
 import com.jitrace.launcher.placement.DatabaseServerList;
-import com.jitrace.launcher.placement.InterruptedMoveRecovery;
 import com.jitrace.launcher.process.LogRotation;
 import java.io.IOException;
 import java.util.concurrent.Executors;
@@ -31,7 +31,7 @@ final class HousekeepingTask implements AutoCloseable {
         try {
             // with one server no move can begin, but an earlier start may have left one
             if (firstRound || servers.numbers().size() > 1) {
-                InterruptedMoveRecovery.finishAbandoned(servers, say);
+                DatabaseMoveRecovery.finishAbandoned(servers, say);
             }
             firstRound = false;
             LogRotation.rotate(home.root().resolve("log"), LogRotation.LOG_BYTES_MAX);

@@ -9,10 +9,10 @@ import com.jitrace.launcher.database.InstalledDatabaseState;
 import com.jitrace.launcher.database.RunningDatabase;
 import com.jitrace.launcher.home.DataFolder;
 import com.jitrace.launcher.placement.DatabaseServerList;
+import com.jitrace.launcher.plugins.BundledIndustryPacks;
 import com.jitrace.launcher.plugins.PluginFolder;
+import com.jitrace.launcher.plugins.PluginJarCheckResults;
 import com.jitrace.launcher.plugins.PluginJarStatus.Accepted;
-import com.jitrace.launcher.plugins.PluginReport;
-import com.jitrace.launcher.plugins.ShippedPacks;
 import com.jitrace.launcher.process.PortOwnerFinder;
 import com.jitrace.launcher.server.PayaraProcess;
 import com.jitrace.launcher.settings.LauncherSettings;
@@ -46,7 +46,7 @@ public final class RunningPlatform implements AutoCloseable {
     private List<AdditionalDatabaseServer> furtherServers = List.of();
     private @Nullable ValidatorProcesses validators;
     private @Nullable PayaraProcess server;
-    private PluginReport packs = new PluginReport(List.of());
+    private PluginJarCheckResults packs = new PluginJarCheckResults(List.of());
     private LauncherSettings settings;
 
     private RunningPlatform(LauncherSettings settings, Consumer<String> say) {
@@ -135,12 +135,12 @@ public final class RunningPlatform implements AutoCloseable {
     }
 
     /**
-     * Deploys the application with all accepted packs. If that fails, tries again without those that {@link FailedPackFinder} names.
+     * Deploys the application with all accepted packs. If that fails, tries again without those that {@link DeploymentFailurePackFinder} names.
      */
     private PayaraProcess deploy(DataFolder home, RunningDatabase db) {
-        PluginReport pluginFolder =
+        PluginJarCheckResults pluginFolder =
                 PluginFolder.examine(settings.plugins(), settings.application().war());
-        packs = ShippedPacks.addTo(pluginFolder, settings.application().shippedPacks(), say);
+        packs = BundledIndustryPacks.addTo(pluginFolder, settings.application().shippedPacks(), say);
         boolean repeated = false;
         while (true) {
             List<Accepted> tried = packs.accepted();
@@ -166,7 +166,7 @@ public final class RunningPlatform implements AutoCloseable {
                 repeated = true;
                 continue;
             }
-            Set<Accepted> suspects = FailedPackFinder.among(tried, failed.log());
+            Set<Accepted> suspects = DeploymentFailurePackFinder.among(tried, failed.log());
             if (suspects.isEmpty()) {
                 throw new StartFailedException("The application could not be deployed: " + failed.reason() + " (log: "
                         + home.log("micro") + ")");
@@ -273,7 +273,7 @@ public final class RunningPlatform implements AutoCloseable {
         return needed(server);
     }
 
-    public PluginReport packs() {
+    public PluginJarCheckResults packs() {
         return packs;
     }
 

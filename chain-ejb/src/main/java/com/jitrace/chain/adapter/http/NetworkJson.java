@@ -3,14 +3,14 @@ package com.jitrace.chain.adapter.http;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.ChainLimits;
 import com.jitrace.chain.entry.Json;
+import com.jitrace.chain.gateway.ChainNetworkStatus;
 import com.jitrace.chain.gateway.ChainStandstill;
-import com.jitrace.chain.gateway.NetworkState;
 
 /** The JSON of {@code /chain/network}; unknown values are left out. */
 final class NetworkJson {
     private NetworkJson() {}
 
-    static CanonicalJson of(NetworkState state) {
+    static CanonicalJson of(ChainNetworkStatus state) {
         CanonicalJson shape = CanonicalJson.EMPTY
                 .with("chainId", state.chainId())
                 .with("epoch", state.epoch())
@@ -61,21 +61,21 @@ final class NetworkJson {
                 .orElse(timed);
     }
 
-    private static CanonicalJson pool(NetworkState.Waiting pool) {
+    private static CanonicalJson pool(ChainNetworkStatus.Waiting pool) {
         return CanonicalJson.EMPTY
                 .with("batches", pool.batches())
                 .with("bytes", pool.bytes())
                 .with("bytesMax", pool.bytesMax());
     }
 
-    private static CanonicalJson quorum(NetworkState state) {
+    private static CanonicalJson quorum(ChainNetworkStatus state) {
         return CanonicalJson.EMPTY
                 .with("f", state.faulty())
                 .with("n", state.validators().size())
                 .with("q", state.quorum());
     }
 
-    private static CanonicalJson validator(NetworkState.Validator validator) {
+    private static CanonicalJson validator(ChainNetworkStatus.Validator validator) {
         return CanonicalJson.EMPTY
                 .with("heard", new Json.Flag(validator.heard()))
                 .with("keyHash", validator.keyHash())
@@ -85,7 +85,7 @@ final class NetworkJson {
                 .withWhole("height", validator.height());
     }
 
-    private static CanonicalJson evidence(NetworkState.Evidence evidence) {
+    private static CanonicalJson evidence(ChainNetworkStatus.Evidence evidence) {
         return CanonicalJson.EMPTY
                 .with("entered", new Json.Flag(evidence.entered()))
                 .with("first", evidence.first())
@@ -95,7 +95,7 @@ final class NetworkJson {
                 .with("vkey", evidence.vkey());
     }
 
-    private static CanonicalJson shunned(NetworkState.Shunned leader) {
+    private static CanonicalJson shunned(ChainNetworkStatus.Shunned leader) {
         return CanonicalJson.EMPTY
                 .with("barred", new Json.Flag(leader.barred()))
                 .with("fault", leader.fault().code())

@@ -32,8 +32,8 @@ final class StateWriter {
     }
 
     private final RocksDatabase database;
-    private final ExpiringKeys expiries = new ExpiringKeys(StateKeys::expiriesBefore);
-    private final ExpiringKeys pasts = new ExpiringKeys(StateKeys::pastsOf);
+    private final TimeSortedRocksKeys expiries = new TimeSortedRocksKeys(StateKeys::expiriesBefore);
+    private final TimeSortedRocksKeys pasts = new TimeSortedRocksKeys(StateKeys::pastsOf);
 
     StateWriter(RocksDatabase database) {
         this.database = database;

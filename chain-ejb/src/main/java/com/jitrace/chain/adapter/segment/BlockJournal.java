@@ -23,14 +23,14 @@ final class BlockJournal implements AutoCloseable {
     /** @param certificate the newest one, unless it is durable already */
     record Step(long height, long firstIndex, byte[] body, SigningWatermark watermark, Optional<Note> certificate) {}
 
-    private final Disk disk;
+    private final BlockStoreFileSystem disk;
     private final Path folder;
     private final FrameLog.Kind kind;
     private final String chainId;
     private FrameLog log;
 
     /** Reads the journal and changes nothing. */
-    BlockJournal(Disk disk, Path chainFolder, FrameLog.Growth growth, String chainId) {
+    BlockJournal(BlockStoreFileSystem disk, Path chainFolder, FrameLog.Growth growth, String chainId) {
         this.disk = disk;
         this.folder = chainFolder.resolve("journal");
         this.kind = new FrameLog.Kind("journal", true, growth);

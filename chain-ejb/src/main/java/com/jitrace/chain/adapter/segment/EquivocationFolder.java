@@ -1,6 +1,6 @@
 package com.jitrace.chain.adapter.segment;
 
-import com.jitrace.chain.node.EvidenceStore;
+import com.jitrace.chain.node.EquivocationEvidenceStorage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** One file {@code <name>.json} for each equivocation. Each is written under a temporary name, synced and renamed; then the folder is synced. */
-public final class EquivocationFolder implements EvidenceStore {
+public final class EquivocationFolder implements EquivocationEvidenceStorage {
     private static final String SUFFIX = ".json";
     private static final int FILE_BYTES_MAX = 1 << 20;
 
-    private final Disk disk = new FileDisk();
+    private final BlockStoreFileSystem disk = new LocalFileSystemDisk();
     private final Path folder;
 
     /** @param folder created with the first file */
@@ -34,7 +34,7 @@ public final class EquivocationFolder implements EvidenceStore {
     }
 
     private byte[] read(Path file) throws IOException {
-        try (Disk.Open in = disk.open(file, Disk.Access.READ)) {
+        try (BlockStoreFileSystem.Open in = disk.open(file, BlockStoreFileSystem.Access.READ)) {
             if (in.size() > FILE_BYTES_MAX) {
                 throw new IOException(file + " is no evidence: " + in.size() + " bytes");
             }
@@ -54,7 +54,7 @@ public final class EquivocationFolder implements EvidenceStore {
             disk.createFolder(folder);
         }
         Path next = folder.resolve(name + ".next");
-        try (Disk.Open out = disk.create(next)) {
+        try (BlockStoreFileSystem.Open out = disk.create(next)) {
             out.write(0, ByteBuffer.wrap(content));
             out.sync();
         }

@@ -14,12 +14,12 @@ final class FrameFileReader {
     static final int PAYLOAD_BYTES_MAX = 8 << 20;
     private static final int WINDOW_BYTES = 1 << 20;
 
-    private final Disk.Open in;
+    private final BlockStoreFileSystem.Open in;
     private final long size;
     private ByteBuffer window = ByteBuffer.allocate(0);
     private long windowAt;
 
-    FrameFileReader(Disk.Open in) throws IOException {
+    FrameFileReader(BlockStoreFileSystem.Open in) throws IOException {
         this.in = in;
         this.size = in.size();
     }

@@ -37,7 +37,7 @@ final class FrameLog implements AutoCloseable {
 
     private static final String SUFFIX = ".log";
 
-    private final Disk disk;
+    private final BlockStoreFileSystem disk;
     private final Path folder;
     private final Growth growth;
     private final byte[] header;
@@ -45,7 +45,7 @@ final class FrameLog implements AutoCloseable {
     private final OpenFileCache files;
     private Optional<String> torn = Optional.empty();
     private Optional<String> corrupt = Optional.empty();
-    private Optional<Disk.Open> out = Optional.empty();
+    private Optional<BlockStoreFileSystem.Open> out = Optional.empty();
     private long allocated;
     private boolean durable;
     private boolean unsynced;
@@ -54,7 +54,7 @@ final class FrameLog implements AutoCloseable {
     /** The first frame that was read and may not be durable, if that is not just the last one. */
     private long firstUnsyncedFrame = Long.MAX_VALUE;
 
-    private FrameLog(Disk disk, Path folder, Kind kind, String chainId) {
+    private FrameLog(BlockStoreFileSystem disk, Path folder, Kind kind, String chainId) {
         this.disk = disk;
         this.folder = folder;
         this.growth = kind.growth();
@@ -64,7 +64,7 @@ final class FrameLog implements AutoCloseable {
     }
 
     /** Reads all frames and verifies their checksums; changes nothing. A missing folder counts as empty. */
-    static FrameLog read(Disk disk, Path folder, Kind kind, String chainId) {
+    static FrameLog read(BlockStoreFileSystem disk, Path folder, Kind kind, String chainId) {
         FrameLog log = new FrameLog(disk, folder, kind, chainId);
         try {
             log.scan();
@@ -86,7 +86,7 @@ final class FrameLog implements AutoCloseable {
                 return;
             }
             Path file = folder.resolve(name);
-            try (Disk.Open in = disk.open(file, Disk.Access.READ)) {
+            try (BlockStoreFileSystem.Open in = disk.open(file, BlockStoreFileSystem.Access.READ)) {
                 FrameFileReader scan = new FrameFileReader(in);
                 if (!name.equals(name(index.size() + 1)) || !scan.startsWith(header)) {
                     corrupt = Optional.of("no header of this chain, or not the file that follows: " + file);
@@ -117,7 +117,7 @@ final class FrameLog implements AutoCloseable {
         if (torn.isEmpty()) {
             return false;
         }
-        try (Disk.Open in = disk.open(index.lastFile(), Disk.Access.READ)) {
+        try (BlockStoreFileSystem.Open in = disk.open(index.lastFile(), BlockStoreFileSystem.Access.READ)) {
             return new FrameFileReader(in).holds(index.size() + 2, index.end());
         }
     }
@@ -153,7 +153,7 @@ final class FrameLog implements AutoCloseable {
     }
 
     private void firmFile() throws IOException {
-        Disk.Open file = disk.open(index.lastFile(), Disk.Access.WRITE);
+        BlockStoreFileSystem.Open file = disk.open(index.lastFile(), BlockStoreFileSystem.Access.WRITE);
         out = Optional.of(file);
         if (torn.isPresent()) {
             file.truncate(index.end());
@@ -208,7 +208,8 @@ final class FrameLog implements AutoCloseable {
             String lastName = String.valueOf(last.file().getFileName());
             for (String name : disk.list(folder)) {
                 if (name.endsWith(SUFFIX) && name.compareTo(lastName) < 0) {
-                    try (Disk.Open file = disk.open(folder.resolve(name), Disk.Access.READ)) {
+                    try (BlockStoreFileSystem.Open file =
+                            disk.open(folder.resolve(name), BlockStoreFileSystem.Access.READ)) {
                         bytes.put(name, file.size());
                     }
                 }
@@ -283,7 +284,7 @@ final class FrameLog implements AutoCloseable {
         prepare();
         begin("a write");
         ByteBuffer frame = FrameFileReader.encode(index.size() + 1, first, payload);
-        Disk.Open file = out.orElseThrow();
+        BlockStoreFileSystem.Open file = out.orElseThrow();
         long end = index.end() + frame.capacity();
         if (end > allocated) {
             long grown = (end + growth.stepBytes() - 1) / growth.stepBytes() * growth.stepBytes();
@@ -300,7 +301,7 @@ final class FrameLog implements AutoCloseable {
     void dropLast() throws IOException {
         begin("a cut");
         index.removeLast();
-        Disk.Open file = out.orElseThrow();
+        BlockStoreFileSystem.Open file = out.orElseThrow();
         file.truncate(index.end());
         file.sync();
         allocated = index.end();
@@ -319,7 +320,7 @@ final class FrameLog implements AutoCloseable {
         }
         Path file = folder.resolve(name(index.size() + 1));
         Path unfinished = folder.resolve(file.getFileName() + ".next");
-        Disk.Open created = disk.create(unfinished);
+        BlockStoreFileSystem.Open created = disk.create(unfinished);
         out = Optional.of(created);
         created.write(0, ByteBuffer.allocate(growth.stepBytes()).put(0, header));
         created.sync();
@@ -330,7 +331,7 @@ final class FrameLog implements AutoCloseable {
     }
 
     /** Cuts the reserved zeros off, so that a finished file is the same on every node. */
-    private void trim(Disk.Open file) throws IOException {
+    private void trim(BlockStoreFileSystem.Open file) throws IOException {
         try (file) {
             if (unsynced || allocated > index.end()) {
                 file.truncate(index.end());

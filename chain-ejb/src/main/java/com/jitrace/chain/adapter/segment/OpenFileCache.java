@@ -10,19 +10,19 @@ import java.util.Map;
 final class OpenFileCache implements AutoCloseable {
     private static final int OPEN_MAX = 8;
 
-    private final Disk disk;
-    private final Map<Path, Disk.Open> open = new LinkedHashMap<>(16, 0.75f, true);
+    private final BlockStoreFileSystem disk;
+    private final Map<Path, BlockStoreFileSystem.Open> open = new LinkedHashMap<>(16, 0.75f, true);
 
-    OpenFileCache(Disk disk) {
+    OpenFileCache(BlockStoreFileSystem disk) {
         this.disk = disk;
     }
 
     synchronized ByteBuffer read(FrameIndex.Place place) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate(place.bytes());
-        Disk.Open file = open.get(place.file());
+        BlockStoreFileSystem.Open file = open.get(place.file());
         if (file == null) {
             makeRoom();
-            file = disk.open(place.file(), Disk.Access.READ);
+            file = disk.open(place.file(), BlockStoreFileSystem.Access.READ);
             open.put(place.file(), file);
         }
         try {
@@ -39,7 +39,7 @@ final class OpenFileCache implements AutoCloseable {
     private void makeRoom() throws IOException {
         if (open.size() >= OPEN_MAX) {
             Path eldest = open.keySet().iterator().next();
-            Disk.Open file = open.remove(eldest);
+            BlockStoreFileSystem.Open file = open.remove(eldest);
             if (file != null) {
                 file.close();
             }
@@ -48,7 +48,7 @@ final class OpenFileCache implements AutoCloseable {
 
     @Override
     public synchronized void close() throws IOException {
-        for (Disk.Open file : open.values()) {
+        for (BlockStoreFileSystem.Open file : open.values()) {
             file.close();
         }
         open.clear();

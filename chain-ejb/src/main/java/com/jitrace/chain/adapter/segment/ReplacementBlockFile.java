@@ -17,12 +17,12 @@ final class ReplacementBlockFile {
     /** @param note the certificate */
     record Replacement(long height, long firstIndex, byte[] body, String note) {}
 
-    private final Disk disk;
+    private final BlockStoreFileSystem disk;
     private final Path folder;
     private final Path file;
     private final Path next;
 
-    ReplacementBlockFile(Disk disk, Path folder) {
+    ReplacementBlockFile(BlockStoreFileSystem disk, Path folder) {
         this.disk = disk;
         this.folder = folder;
         this.file = folder.resolve("replacement");
@@ -34,7 +34,7 @@ final class ReplacementBlockFile {
         if (!disk.exists(file)) {
             return Optional.empty();
         }
-        try (Disk.Open in = disk.open(file, Disk.Access.READ)) {
+        try (BlockStoreFileSystem.Open in = disk.open(file, BlockStoreFileSystem.Access.READ)) {
             if (in.size() < FrameFileReader.HEAD_BYTES + Integer.BYTES
                     || in.size() > FrameFileReader.HEAD_BYTES + (long) FrameFileReader.PAYLOAD_BYTES_MAX) {
                 throw new IOException("the replacement is damaged: " + in.size() + " bytes");
@@ -64,7 +64,7 @@ final class ReplacementBlockFile {
                 .put(note)
                 .put(replacement.body())
                 .array();
-        try (Disk.Open out = disk.create(next)) {
+        try (BlockStoreFileSystem.Open out = disk.create(next)) {
             out.write(0, FrameFileReader.encode(replacement.height(), replacement.firstIndex(), payload));
             out.sync();
         }

@@ -1,6 +1,6 @@
 package com.jitrace.chain.adapter.segment;
 
-import com.jitrace.chain.gateway.NetworkState;
+import com.jitrace.chain.gateway.ChainNetworkStatus;
 import com.jitrace.chain.node.BlockStore;
 import com.jitrace.chain.validator.SigningWatermark;
 import java.io.IOException;
@@ -31,7 +31,7 @@ public final class SegmentBlockStore implements BlockStore {
     private Optional<String> haltReason = Optional.empty();
     private long expected;
 
-    private SegmentBlockStore(Disk disk, Path folder, String chainId, FrameLog.Growth growth) {
+    private SegmentBlockStore(BlockStoreFileSystem disk, Path folder, String chainId, FrameLog.Growth growth) {
         this.folder = folder;
         this.segments =
                 FrameLog.read(disk, folder.resolve("segments"), new FrameLog.Kind("segment", true, growth), chainId);
@@ -47,10 +47,10 @@ public final class SegmentBlockStore implements BlockStore {
      * be the block after the last signed one, or the certificate of the last signed one. Otherwise {@link #haltReason} says what is wrong.
      */
     public static SegmentBlockStore open(Path folder, String chainId) {
-        return open(new FileDisk(), folder, chainId, FrameLog.Growth.STANDARD);
+        return open(new LocalFileSystemDisk(), folder, chainId, FrameLog.Growth.STANDARD);
     }
 
-    static SegmentBlockStore open(Disk disk, Path folder, String chainId, FrameLog.Growth growth) {
+    static SegmentBlockStore open(BlockStoreFileSystem disk, Path folder, String chainId, FrameLog.Growth growth) {
         SegmentBlockStore blocks = new SegmentBlockStore(disk, folder, chainId, growth);
         try {
             blocks.watermark = blocks.watermarkFile.read();
@@ -65,10 +65,10 @@ public final class SegmentBlockStore implements BlockStore {
 
     /** Opens the folder of a stopped node for reading only. Here any byte that does not belong to a frame is a fault. */
     public static SegmentBlockStore look(Path folder, String chainId) {
-        return look(new FileDisk(), folder, chainId);
+        return look(new LocalFileSystemDisk(), folder, chainId);
     }
 
-    static SegmentBlockStore look(Disk disk, Path folder, String chainId) {
+    static SegmentBlockStore look(BlockStoreFileSystem disk, Path folder, String chainId) {
         SegmentBlockStore blocks = new SegmentBlockStore(disk, folder, chainId, FrameLog.Growth.STANDARD);
         try {
             blocks.redo();
@@ -88,7 +88,7 @@ public final class SegmentBlockStore implements BlockStore {
 
     /** Reads the frames that are in the files of a node, which may run. Nothing is judged, and the journal does not count. */
     public static SegmentBlockStore written(Path folder, String chainId) {
-        return new SegmentBlockStore(new FileDisk(), folder, chainId, FrameLog.Growth.STANDARD);
+        return new SegmentBlockStore(new LocalFileSystemDisk(), folder, chainId, FrameLog.Growth.STANDARD);
     }
 
     /** Whether {@link #watermark()} is the journal's, and newer than the file's. */
@@ -307,9 +307,9 @@ public final class SegmentBlockStore implements BlockStore {
     }
 
     @Override
-    public Optional<NetworkState.Disk> disk() throws IOException {
+    public Optional<ChainNetworkStatus.Disk> disk() throws IOException {
         FileStore store = Files.getFileStore(folder);
-        return Optional.of(new NetworkState.Disk(store.getUsableSpace(), store.getTotalSpace()));
+        return Optional.of(new ChainNetworkStatus.Disk(store.getUsableSpace(), store.getTotalSpace()));
     }
 
     @Override

@@ -19,12 +19,12 @@ final class WatermarkFile {
 
     private static final String OPENS = "opens";
 
-    private final Disk disk;
+    private final BlockStoreFileSystem disk;
     private final Path folder;
     private final Path file;
     private final Path next;
 
-    WatermarkFile(Disk disk, Path folder) {
+    WatermarkFile(BlockStoreFileSystem disk, Path folder) {
         this.disk = disk;
         this.folder = folder;
         this.file = folder.resolve("watermark");
@@ -58,7 +58,7 @@ final class WatermarkFile {
     }
 
     private byte[] content() throws IOException {
-        try (Disk.Open in = disk.open(file, Disk.Access.READ)) {
+        try (BlockStoreFileSystem.Open in = disk.open(file, BlockStoreFileSystem.Access.READ)) {
             if (in.size() > BYTES_MAX) {
                 throw new IOException("the watermark is damaged: " + in.size() + " bytes");
             }
@@ -80,7 +80,7 @@ final class WatermarkFile {
 
     void write(SigningWatermark watermark) throws IOException {
         byte[] bytes = content(watermark);
-        try (Disk.Open out = disk.create(next)) {
+        try (BlockStoreFileSystem.Open out = disk.create(next)) {
             out.write(0, ByteBuffer.wrap(bytes));
             out.sync();
         }

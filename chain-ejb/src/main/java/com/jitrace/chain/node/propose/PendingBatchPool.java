@@ -1,6 +1,6 @@
 package com.jitrace.chain.node.propose;
 
-import com.jitrace.chain.gateway.NetworkState;
+import com.jitrace.chain.gateway.ChainNetworkStatus;
 import com.jitrace.chain.signing.ParsedBatch;
 import com.jitrace.chain.signing.SignedBatch;
 import java.nio.ByteBuffer;
@@ -85,8 +85,8 @@ public final class PendingBatchPool {
         return !queue.isEmpty() && queue.getFirst().batch().batchId().equals(batch.batchId());
     }
 
-    public synchronized NetworkState.Waiting fill() {
-        return new NetworkState.Waiting(byId.size(), bytes, POOL_BYTES_MAX);
+    public synchronized ChainNetworkStatus.Waiting fill() {
+        return new ChainNetworkStatus.Waiting(byId.size(), bytes, POOL_BYTES_MAX);
     }
 
     public synchronized boolean isEmpty() {

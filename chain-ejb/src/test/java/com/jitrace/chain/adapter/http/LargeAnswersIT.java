@@ -14,12 +14,12 @@ import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.signing.BatchSigner;
-import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.GovernanceOperatorSet;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
 import com.jitrace.chain.wiring.ChainNode;
+import com.jitrace.chain.wiring.KeySeedFile;
 import com.jitrace.chain.wiring.NodeSettings;
-import com.jitrace.chain.wiring.SeedFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -47,11 +47,11 @@ class LargeAnswersIT {
     static void aChainWithLargeBlocks() throws Exception {
         opened = ChainNode.open(NodeSettings.at(home));
         Node node = opened.node();
-        SecretKey operator = SeedFile.read(home.resolve("operators/op1.seed"));
+        SecretKey operator = KeySeedFile.read(home.resolve("operators/op1.seed"));
         for (int block = 0; block < LARGE_BLOCKS; block++) {
             List<Statement> parties = new ArrayList<>();
             for (int i = 0; i < ENTRIES; i++) {
-                parties.add(OperatorSet.sign(
+                parties.add(GovernanceOperatorSet.sign(
                         party("party " + block + " " + i), node.genesis().chainId(), "op1", operator));
             }
             String author = "party " + block + " 0";

@@ -12,7 +12,8 @@ class SegmentBlocksOnFilesTest extends BlockStoreContract {
     /** Small files, so that the contract's tests fill several of them. */
     @Override
     protected BlockStore open() {
-        return SegmentBlockStore.open(new FileDisk(), folder, "a".repeat(64), new FrameLog.Growth(4_096, 1_024));
+        return SegmentBlockStore.open(
+                new LocalFileSystemDisk(), folder, "a".repeat(64), new FrameLog.Growth(4_096, 1_024));
     }
 
     @Override

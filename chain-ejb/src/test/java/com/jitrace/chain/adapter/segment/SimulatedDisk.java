@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
  * A disk in memory that fails on demand at any operation. When a process is killed, its writes remain. After a power failure the synced data
  * remain, and a random part of the rest: any pages, and any names of files.
  */
-public final class SimulatedDisk implements Disk {
+public final class SimulatedDisk implements BlockStoreFileSystem {
     /** The folder with the node's files. */
     public static final Path FOLDER = Path.of("/chain");
 

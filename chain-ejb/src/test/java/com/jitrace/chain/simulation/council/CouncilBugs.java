@@ -39,7 +39,7 @@ final class CouncilBugs {
         return List.of(
                 bug(
                         "a block is signed without comparing it",
-                        "node/BlockComparison.java",
+                        "node/LeaderBlockCrossCheck.java",
                         "same >= set.quorum()",
                         "same >= 1",
                         Promise.C7,
@@ -81,21 +81,21 @@ final class CouncilBugs {
                         Promise.C9),
                 bug(
                         "an invalid block is only skipped",
-                        "node/ProposalIntake.java",
+                        "node/BlockProposalVoteDecider.java",
                         "faults.failed(proposal.term(), LeaderFault.INVALID_BLOCK);",
                         "",
                         Promise.C7,
                         Promise.C9),
                 bug(
                         "a second block is only skipped",
-                        "node/ProposalIntake.java",
+                        "node/BlockProposalVoteDecider.java",
                         "faults.failed(proposal.term(), LeaderFault.TWO_BLOCKS);",
                         "",
                         Promise.C7,
                         Promise.C9),
                 bug(
                         "a former leader's block is waited for",
-                        "node/ProposalIntake.java",
+                        "node/BlockProposalVoteDecider.java",
                         "proposal.term() < parts.ordering().term()",
                         "false",
                         Promise.C7,
@@ -148,7 +148,7 @@ final class CouncilBugs {
                         Promise.C3),
                 bug(
                         "a second vote at one height",
-                        "node/ProposalIntake.java",
+                        "node/BlockProposalVoteDecider.java",
                         "        } else if (!chain.isFree()) {\n",
                         "        } else if (!chain.isFree() && height == 0) {\n",
                         Promise.C1,
@@ -291,7 +291,7 @@ final class CouncilBugs {
                         Promise.C9),
                 bug(
                         "a settlement forgets the f + 1 votes and frees the height",
-                        "epoch/HeightSettlement.java",
+                        "epoch/StuckBlockSettlement.java",
                         "                .filter(e -> e.getValue() > old.faulty())\n",
                         "                .filter(e -> e.getValue() > 9)\n",
                         Promise.C1,

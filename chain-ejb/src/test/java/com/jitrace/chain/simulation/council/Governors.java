@@ -5,7 +5,7 @@ import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.entry.ValidatorChangeStatement;
 import com.jitrace.chain.ledger.World;
-import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.GovernanceOperatorSet;
 import com.jitrace.chain.signing.SignedBatch;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,7 +94,8 @@ final class Governors {
         List<VerificationKey> next = new ArrayList<>(record.latest().validators());
         change.add().flatMap(VerificationKey::parse).ifPresent(next::add);
         change.remove().ifPresent(name -> next.removeIf(v -> v.name().equals(name)));
-        SignedBatch batch = customers.signed(OperatorSet.sign(change, genesis.chainId(), "op1", World.key("operator")));
+        SignedBatch batch =
+                customers.signed(GovernanceOperatorSet.sign(change, genesis.chainId(), "op1", World.key("operator")));
         open = Optional.of(new Signed(batch, new ValidatorSet(next), change.seq()));
     }
 

@@ -13,7 +13,7 @@ import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.node.BlockStore;
 import com.jitrace.chain.node.EpochReportSigner;
-import com.jitrace.chain.node.EvidenceStore;
+import com.jitrace.chain.node.EquivocationEvidenceStorage;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.node.NodeIdentity;
 import com.jitrace.chain.node.SteppedNode;
@@ -215,7 +215,15 @@ final class Member implements BlockOrdering, Peers, InstantSource {
                 : new RecordedBlocks(disk.blocks(shared.genesis().chainId()), shared.record());
         try {
             node = Optional.of(SteppedNode.start(new Node.Parts(
-                    shared.genesis(), identity(), blocks, state, this, this, this, epochs(), EvidenceStore.memory())));
+                    shared.genesis(),
+                    identity(),
+                    blocks,
+                    state,
+                    this,
+                    this,
+                    this,
+                    epochs(),
+                    EquivocationEvidenceStorage.memory())));
             return true;
         } catch (PowerCut e) {
             crash(true);

@@ -81,12 +81,12 @@ public final class FoodPack extends JarPack {
 
     @Override
     public List<Report> reports() {
-        return List.of(TraceabilityReport.REPORT);
+        return List.of(FoodTraceabilityReport.REPORT);
     }
 
     @Override
     public List<List<Phrase>> reportRows(String reportId, ProcessStep step, ItemContext item, Report.Goods goods) {
-        return TraceabilityReport.rows(step, item, goods);
+        return FoodTraceabilityReport.rows(step, item, goods);
     }
 
     @Override

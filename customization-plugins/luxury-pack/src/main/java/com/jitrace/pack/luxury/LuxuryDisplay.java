@@ -31,7 +31,7 @@ final class LuxuryDisplay {
     private LuxuryDisplay() {}
 
     static List<Finding> reasons(ItemContext item) {
-        ServiceBook book = new ServiceBook(item);
+        LuxuryServiceHistorySummary book = new LuxuryServiceHistorySummary(item);
         List<ProcessStep> repairs = item.steps(REPAIR.id());
         List<Finding> found = new ArrayList<>();
         if (book.isDoubted()) {
@@ -46,7 +46,8 @@ final class LuxuryDisplay {
         repairs.reversed().stream()
                 .filter(book::isAuthorised)
                 .findFirst()
-                .ifPresent(step -> found.add(Finding.note("luxury.verdict.serviced", ServiceBook.day(step))));
+                .ifPresent(step ->
+                        found.add(Finding.note("luxury.verdict.serviced", LuxuryServiceHistorySummary.day(step))));
         book.nextService()
                 .filter(item.today()::isAfter)
                 .ifPresent(day -> found.add(Finding.note("luxury.verdict.service-due", day)));
@@ -59,7 +60,7 @@ final class LuxuryDisplay {
                         product,
                         List.of(CATEGORY, REFERENCE, MATERIALS, SIZE, ATELIER, EDITION, CARE, SPECIES, APPENDIX))
                 .rows());
-        new ServiceBook(item)
+        new LuxuryServiceHistorySummary(item)
                 .warrantyEnd()
                 .ifPresent(day -> rows.add(new Section.Row(Phrase.key("luxury.warranty-until"), Phrase.of(day))));
         List<Section.Block> about = new ArrayList<>();
@@ -83,7 +84,7 @@ final class LuxuryDisplay {
                 columns,
                 steps.stream()
                         .map(step -> Stream.concat(
-                                        Stream.of(Phrase.of(ServiceBook.day(step))),
+                                        Stream.of(Phrase.of(LuxuryServiceHistorySummary.day(step))),
                                         fields.stream().map(field -> Phrase.value(field, step.values())))
                                 .toList())
                         .toList());

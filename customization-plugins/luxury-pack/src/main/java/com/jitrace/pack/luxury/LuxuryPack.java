@@ -78,12 +78,12 @@ public final class LuxuryPack extends JarPack {
 
     @Override
     public List<Report> reports() {
-        return List.of(ServiceReport.REPORT);
+        return List.of(RepairAndAppraisalReport.REPORT);
     }
 
     @Override
     public List<List<Phrase>> reportRows(String reportId, ProcessStep step, ItemContext item, Report.Goods goods) {
-        return ServiceReport.rows(step, item, goods);
+        return RepairAndAppraisalReport.rows(step, item, goods);
     }
 
     @Override

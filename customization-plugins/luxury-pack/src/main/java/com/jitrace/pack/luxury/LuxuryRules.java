@@ -27,7 +27,7 @@ final class LuxuryRules {
     }
 
     static List<Finding> check(ProcessStep step, ItemContext item) {
-        ServiceBook book = new ServiceBook(item);
+        LuxuryServiceHistorySummary book = new LuxuryServiceHistorySummary(item);
         List<Finding> found = new ArrayList<>();
         if (step.is(Act.SELL) && book.isDoubted()) {
             found.add(Finding.stop("luxury.mismatch"));

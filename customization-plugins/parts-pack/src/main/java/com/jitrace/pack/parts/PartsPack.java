@@ -48,23 +48,24 @@ public final class PartsPack extends JarPack {
 
     @Override
     public List<Problem> checkTogether(Map<String, String> values) {
-        return PartsRules.problems(new Values(values));
+        return PartsIndustryRules.problems(new Values(values));
     }
 
     @Override
     public List<Finding> checkStep(ProcessStep step, ItemContext item, Circumstances circumstances) {
-        ItemContext counted = PartCondition.withoutPartnersClearings(item);
-        return joined(super.checkStep(step, counted, circumstances), PartsRules.check(step, item), "parts.untested");
+        ItemContext counted = PartUseObjections.withoutPartnersClearings(item);
+        return joined(
+                super.checkStep(step, counted, circumstances), PartsIndustryRules.check(step, item), "parts.untested");
     }
 
     @Override
     public List<Finding> reactTo(ProcessStep step, ItemContext item) {
-        return PartsRules.react(step, item);
+        return PartsIndustryRules.react(step, item);
     }
 
     @Override
     public List<Finding> verdictReasons(ItemContext item, Circumstances circumstances) {
-        ItemContext counted = PartCondition.withoutPartnersClearings(item);
+        ItemContext counted = PartUseObjections.withoutPartnersClearings(item);
         return joined(super.verdictReasons(counted, circumstances), PartsDisplay.reasons(item));
     }
 

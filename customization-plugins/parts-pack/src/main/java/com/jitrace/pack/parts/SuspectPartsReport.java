@@ -55,6 +55,6 @@ final class SuspectPartsReport {
                 Phrase.value(SOURCE, step.values()),
                 Phrase.value(EVIDENCE, step.values()),
                 Phrase.of(step.by().name()),
-                Phrase.of(step.is(HOLD) ? PartsRules.reportDue(step) : "")));
+                Phrase.of(step.is(HOLD) ? PartsIndustryRules.reportDue(step) : "")));
     }
 }

@@ -80,12 +80,12 @@ public final class PharmaPack extends JarPack {
 
     @Override
     public List<Report> reports() {
-        return List.of(TransactionReport.REPORT);
+        return List.of(DrugShipmentReport.REPORT);
     }
 
     @Override
     public List<List<Phrase>> reportRows(String reportId, ProcessStep step, ItemContext item, Report.Goods goods) {
-        return TransactionReport.rows(step, item, goods);
+        return DrugShipmentReport.rows(step, item, goods);
     }
 
     @Override

@@ -51,7 +51,7 @@ final class EuDeclaration {
                 .filter(field -> !product.has(field))
                 .<Phrase>map(field -> Phrase.key(field.labelKey()))
                 .toList();
-        return IngredientList.joined(missing)
+        return IngredientListTranslator.joined(missing)
                 .map(names -> new Finding(severity, Phrase.key("wine.no-declaration", names)));
     }
 
@@ -61,7 +61,8 @@ final class EuDeclaration {
             return List.of();
         }
         List<Section.Block> ingredients = Stream.concat(
-                        IngredientList.of(product).stream(), IngredientList.allergens(product).stream())
+                        IngredientListTranslator.of(product).stream(),
+                        IngredientListTranslator.allergens(product).stream())
                 .<Section.Block>map(Section.Paragraph::new)
                 .toList();
         List<Section.Row> nutrition = new ArrayList<>();

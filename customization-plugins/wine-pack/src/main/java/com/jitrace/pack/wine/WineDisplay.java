@@ -64,7 +64,7 @@ final class WineDisplay {
         } else {
             EuDeclaration.energy(product).ifPresent(energy -> lines.add(Phrase.key("wine.label.energy", energy)));
         }
-        IngredientList.allergens(product).ifPresent(lines::add);
+        IngredientListTranslator.allergens(product).ifPresent(lines::add);
         if (product.has(ALCOHOL) && product.has(VOLUME)) {
             lines.add(Phrase.key("wine.label.strength", Phrase.value(ALCOHOL, product), Phrase.value(VOLUME, product)));
         }

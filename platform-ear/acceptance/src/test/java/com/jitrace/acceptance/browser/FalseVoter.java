@@ -11,7 +11,7 @@ import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.node.peer.PeerMessage;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.validator.Vote;
-import com.jitrace.chain.wiring.SeedFile;
+import com.jitrace.chain.wiring.KeySeedFile;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +45,7 @@ final class FalseVoter implements AutoCloseable {
         name = network.text("self");
         first = genesis.validators().get(0).name();
         origin = genesis.origin();
-        key = SeedFile.read(chain.resolve("keys/vote.seed"));
+        key = KeySeedFile.read(chain.resolve("keys/vote.seed"));
         places.remove(name);
         peers = new TcpPeers(
                 new TcpPeers.Settings(name, genesis.chainId(), TcpPeers.loopback(0), places, Optional.empty()));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.FreshBrand;
 import com.jitrace.app.testing.TestReceiver;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import java.util.List;
 import java.util.Map;
 
@@ -106,7 +106,7 @@ record OwnerMessagesWalk(FreshBrand site, ItemsForOwners items) {
     }
 
     private void recall(SealedLabel label) {
-        ItemName item = ItemName.parse(items.visitor()
+        ItemReference item = ItemReference.parse(items.visitor()
                 .get("/api/v1/items/00000000000000/" + label.code() + "/owner")
                 .getAsJsonObject()
                 .get("item")

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.jitrace.acceptance.ServerStarts;
 import com.jitrace.app.extension.ConnectorDescription;
+import com.jitrace.app.extension.IndustryPackRunner;
 import com.jitrace.app.extension.InstalledConnectorRegistry;
 import com.jitrace.app.extension.InstalledPackRegistry;
 import com.jitrace.app.extension.PackDescription;
-import com.jitrace.app.extension.PackRunner;
 import com.jitrace.micro.PacksCheck;
 import com.jitrace.spi.IndustryPack;
 import jakarta.enterprise.context.Dependent;
@@ -58,7 +58,7 @@ class PacksInContainerIT {
                         InstalledPackRegistry.class,
                         InstalledConnectorRegistry.class,
                         ConnectorDescription.class,
-                        PackRunner.class,
+                        IndustryPackRunner.class,
                         PackDescription.class,
                         SystemClock.class)
                 .addClass("com.jitrace.app.extension.PackAnswerTooLargeException")

@@ -121,7 +121,7 @@ public final class LicenceFolderWriter {
         parts.remove(library.purl());
         // the archive has only a part of MariaDB's jar
         Optional<String> hash =
-                ArchiveLibraries.isRepacked(library.jar()) ? Optional.empty() : Optional.of(sha256(library.jar()));
+                ArchiveLibraryCopier.isRepacked(library.jar()) ? Optional.empty() : Optional.of(sha256(library.jar()));
         return new ThirdPartyComponent(library.purl(), licence, hash, parts);
     }
 

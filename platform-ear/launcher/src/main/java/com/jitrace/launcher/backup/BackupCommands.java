@@ -59,7 +59,7 @@ public final class BackupCommands {
         return done(
                 "The restore was not marked: ",
                 say,
-                () -> new MarkRestoredCommand(settings, options("mark-restored <time of the copy>", arguments), say)
+                () -> new MarkDataRestoredCommand(settings, options("mark-restored <time of the copy>", arguments), say)
                         .mark());
     }
 

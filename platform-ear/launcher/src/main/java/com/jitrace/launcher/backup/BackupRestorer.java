@@ -136,7 +136,7 @@ final class BackupRestorer {
 
     private void applyAccessFile(Path backups, Connection control, BackupManifest label)
             throws IOException, SQLException {
-        BackupAccessFile access = BackupAccessFile.in(backups, control);
+        CurrentSignInRightsFile access = CurrentSignInRightsFile.in(backups, control);
         say.accept(access.apply(control, label.moment(), say)
                 .map(moment -> "Passwords, roles, disabled people and revoked keys are as of " + moment + ".")
                 .orElse("WARNING: there is no newer " + access.file()

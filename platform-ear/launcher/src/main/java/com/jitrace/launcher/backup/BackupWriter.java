@@ -8,8 +8,8 @@ import com.jitrace.launcher.database.RunningDatabase;
 import com.jitrace.launcher.home.DataFolder;
 import com.jitrace.launcher.home.ScratchFolder;
 import com.jitrace.launcher.home.SecretFiles;
+import com.jitrace.launcher.placement.CrossServerDatabaseSnapshot;
 import com.jitrace.launcher.placement.DatabaseServerList;
-import com.jitrace.launcher.placement.MultiServerSnapshot;
 import com.jitrace.launcher.settings.LauncherSettings;
 import com.jitrace.launcher.settings.LauncherSettings.DatabaseChoice.External;
 import com.jitrace.launcher.trouble.StartFailedException;
@@ -65,10 +65,10 @@ final class BackupWriter {
 
     private void write(Path file, DatabaseAdminAccess access, Path tmp) throws IOException, SQLException {
         DatabaseServerList servers = new DatabaseServerList(access, AdditionalDatabaseServer.all(settings, tmp));
-        MultiServerSnapshot.read(servers, say, snapshot -> writeSnapshot(file, access, snapshot));
+        CrossServerDatabaseSnapshot.read(servers, say, snapshot -> writeSnapshot(file, access, snapshot));
     }
 
-    private void writeSnapshot(Path file, DatabaseAdminAccess access, MultiServerSnapshot snapshot)
+    private void writeSnapshot(Path file, DatabaseAdminAccess access, CrossServerDatabaseSnapshot snapshot)
             throws IOException, SQLException {
         Instant moment = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         if (snapshot.parts().get(0).databases().isEmpty()) {
@@ -81,7 +81,7 @@ final class BackupWriter {
             backup.put(BackupManifest.NAME, new BackupManifest(moment, height, keys).text());
             new BackedUpDataFiles(settings, keys).write(backup);
             chain.write(backup);
-            for (MultiServerSnapshot.Part part : snapshot.parts()) {
+            for (CrossServerDatabaseSnapshot.Part part : snapshot.parts()) {
                 new DatabaseDump(part, backup).write();
             }
             backup.finish();

@@ -2,7 +2,7 @@ package com.jitrace.launcher.backup;
 
 import com.jitrace.launcher.database.JdbcStatements;
 import com.jitrace.launcher.database.SqlDump;
-import com.jitrace.launcher.placement.MultiServerSnapshot;
+import com.jitrace.launcher.placement.CrossServerDatabaseSnapshot;
 import com.jitrace.launcher.settings.LauncherSettings.DatabaseChoice.External;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,12 +24,12 @@ final class DatabaseDump {
 
     private static final Pattern OF_FURTHER_SERVER = Pattern.compile(FOLDER + "server-([0-9]{1,2})/.*");
 
-    private final MultiServerSnapshot.Part part;
+    private final CrossServerDatabaseSnapshot.Part part;
     private final BackupFile backup;
     private final StringBuilder text = new StringBuilder();
     private int files;
 
-    DatabaseDump(MultiServerSnapshot.Part part, BackupFile backup) {
+    DatabaseDump(CrossServerDatabaseSnapshot.Part part, BackupFile backup) {
         this.part = part;
         this.backup = backup;
     }

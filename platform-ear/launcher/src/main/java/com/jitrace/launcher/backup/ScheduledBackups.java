@@ -19,7 +19,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Runs the {@link BackupRotation} and renews the {@link BackupAccessFile}, each on a thread of its own, because a backup may take long. */
+/** Runs the {@link BackupRotation} and renews the {@link CurrentSignInRightsFile}, each on a thread of its own, because a backup may take long. */
 public final class ScheduledBackups implements AutoCloseable {
     private static final int PAUSE_SECONDS = 30;
     private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(
@@ -56,7 +56,7 @@ public final class ScheduledBackups implements AutoCloseable {
 
     private void renew(Path folder, DatabaseAdminAccess database) {
         try (Connection control = database.connect()) {
-            BackupAccessFile.in(folder, control).write(control, Instant.now());
+            CurrentSignInRightsFile.in(folder, control).write(control, Instant.now());
             accessFails = false;
         } catch (IOException | SQLException | RuntimeException e) {
             if (!accessFails) {

@@ -5,7 +5,7 @@ import com.jitrace.launcher.backup.BackupCommands;
 import com.jitrace.launcher.home.DataFolder;
 import com.jitrace.launcher.home.RunningLauncher;
 import com.jitrace.launcher.home.SecretFiles;
-import com.jitrace.launcher.placement.PlacementCommands;
+import com.jitrace.launcher.placement.DatabasePlacementCommands;
 import com.jitrace.launcher.server.ReadinessProbe;
 import com.jitrace.launcher.settings.LauncherSettings;
 import com.jitrace.launcher.trouble.StartFailedException;
@@ -35,7 +35,7 @@ public final class CommandLine {
     /** Returns the exit code. A {@link StartFailedException} is shown as one line. */
     @FunctionalInterface
     interface Command {
-        int run(ArchiveInstallation installation, List<String> arguments, Consumer<String> say);
+        int run(UnpackedInstallation installation, List<String> arguments, Consumer<String> say);
     }
 
     private record Entry(String usage, Command command) {}
@@ -97,7 +97,7 @@ public final class CommandLine {
         }
         try {
             return entry.command()
-                    .run(ArchiveInstallation.at(root, given), arguments.subList(1, arguments.size()), say);
+                    .run(UnpackedInstallation.at(root, given), arguments.subList(1, arguments.size()), say);
         } catch (StartFailedException e) {
             say.accept("jitrace " + name + ": " + e.getMessage());
             return FAILED;
@@ -124,7 +124,7 @@ public final class CommandLine {
         say.accept("Manual:   " + root.resolve("docs/operate/install.md"));
     }
 
-    private static int start(ArchiveInstallation installation, List<String> arguments, Consumer<String> tell) {
+    private static int start(UnpackedInstallation installation, List<String> arguments, Consumer<String> tell) {
         boolean service = arguments.equals(List.of("--service"));
         if (!service) {
             refuse(arguments);
@@ -134,7 +134,7 @@ public final class CommandLine {
         return Launcher.run(installation::settings, service ? NEEDS_A_PERSON : FAILED);
     }
 
-    private static int firstBrand(ArchiveInstallation installation, List<String> arguments, Consumer<String> tell) {
+    private static int firstBrand(UnpackedInstallation installation, List<String> arguments, Consumer<String> tell) {
         installation.refuseRootOnOthersData();
         if (installation.settings().application().demo()) {
             throw new StartFailedException(
@@ -143,22 +143,22 @@ public final class CommandLine {
         return FirstBrandCommand.run(installation.settings().home(), arguments, tell);
     }
 
-    private static int backup(ArchiveInstallation installation, List<String> arguments, Consumer<String> tell) {
+    private static int backup(UnpackedInstallation installation, List<String> arguments, Consumer<String> tell) {
         installation.refuseRootOnOthersData();
         return BackupCommands.backup(installation.settings(), arguments, tell);
     }
 
-    private static int restore(ArchiveInstallation installation, List<String> arguments, Consumer<String> tell) {
+    private static int restore(UnpackedInstallation installation, List<String> arguments, Consumer<String> tell) {
         installation.refuseRootOnOthersData();
         return BackupCommands.restore(installation.settings(), arguments, tell);
     }
 
-    private static int markRestored(ArchiveInstallation installation, List<String> arguments, Consumer<String> tell) {
+    private static int markRestored(UnpackedInstallation installation, List<String> arguments, Consumer<String> tell) {
         installation.refuseRootOnOthersData();
         return BackupCommands.markRestored(installation.settings(), arguments, tell);
     }
 
-    private static int replaceKey(ArchiveInstallation installation, List<String> arguments, Consumer<String> tell) {
+    private static int replaceKey(UnpackedInstallation installation, List<String> arguments, Consumer<String> tell) {
         refuse(arguments);
         installation.refuseRootOnOthersData();
         Path key = installation.settings().keyFile();
@@ -172,23 +172,23 @@ public final class CommandLine {
         return DONE;
     }
 
-    private static int servers(ArchiveInstallation installation, List<String> arguments, Consumer<String> tell) {
+    private static int servers(UnpackedInstallation installation, List<String> arguments, Consumer<String> tell) {
         refuse(arguments);
-        PlacementCommands.list(installation.settings(), tell);
+        DatabasePlacementCommands.list(installation.settings(), tell);
         return DONE;
     }
 
-    private static int move(ArchiveInstallation installation, List<String> arguments, Consumer<String> tell) {
-        PlacementCommands.move(installation.settings(), arguments, tell);
+    private static int move(UnpackedInstallation installation, List<String> arguments, Consumer<String> tell) {
+        DatabasePlacementCommands.move(installation.settings(), arguments, tell);
         return DONE;
     }
 
-    private static int doctor(ArchiveInstallation installation, List<String> arguments, Consumer<String> tell) {
+    private static int doctor(UnpackedInstallation installation, List<String> arguments, Consumer<String> tell) {
         refuse(arguments);
         return new DoctorCommand(installation).examine(tell) ? DONE : FAILED;
     }
 
-    private static int stop(ArchiveInstallation installation, List<String> arguments, Consumer<String> tell) {
+    private static int stop(UnpackedInstallation installation, List<String> arguments, Consumer<String> tell) {
         refuse(arguments);
         Path home = installation.settings().home();
         Optional<RunningLauncher> running = RunningLauncher.of(home);
@@ -206,7 +206,7 @@ public final class CommandLine {
         return DONE;
     }
 
-    private static int status(ArchiveInstallation installation, List<String> arguments, Consumer<String> tell) {
+    private static int status(UnpackedInstallation installation, List<String> arguments, Consumer<String> tell) {
         refuse(arguments);
         Path home = installation.settings().home();
         Optional<RunningLauncher> running = RunningLauncher.of(home);

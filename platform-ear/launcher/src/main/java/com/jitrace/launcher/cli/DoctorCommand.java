@@ -10,7 +10,7 @@ import com.jitrace.launcher.home.DataFolder;
 import com.jitrace.launcher.home.RunningLauncher;
 import com.jitrace.launcher.home.ScratchFolder;
 import com.jitrace.launcher.plugins.PluginFolder;
-import com.jitrace.launcher.plugins.PluginReport;
+import com.jitrace.launcher.plugins.PluginJarCheckResults;
 import com.jitrace.launcher.process.PortOwnerFinder;
 import com.jitrace.launcher.settings.BackupSchedule;
 import com.jitrace.launcher.settings.LauncherSettings;
@@ -38,18 +38,18 @@ final class DoctorCommand {
     private static final Set<PosixFilePermission> OF_THE_GROUP =
             Set.of(PosixFilePermission.GROUP_READ, PosixFilePermission.GROUP_WRITE, PosixFilePermission.GROUP_EXECUTE);
 
-    private final ArchiveInstallation installation;
+    private final UnpackedInstallation installation;
     private final LauncherSettings settings;
     private final Path home;
     private final Optional<RunningLauncher> running;
-    private final Optional<ServiceHealth> health;
+    private final Optional<InstallationHealthChecks> health;
 
-    DoctorCommand(ArchiveInstallation installation) {
+    DoctorCommand(UnpackedInstallation installation) {
         this.installation = installation;
         this.settings = installation.settings();
         this.home = settings.home();
         this.running = Files.isReadable(home) ? RunningLauncher.of(home) : Optional.empty();
-        this.health = running.flatMap(launcher -> ServiceHealth.ask(launcher, installation.root()));
+        this.health = running.flatMap(launcher -> InstallationHealthChecks.ask(launcher, installation.root()));
     }
 
     /** Returns true if nothing stands in the way of a start, and a running installation reports no fault. */
@@ -199,7 +199,7 @@ final class DoctorCommand {
     }
 
     private String database() {
-        health.ifPresent(ServiceHealth::checkDatabase);
+        health.ifPresent(InstallationHealthChecks::checkDatabase);
         if (!(settings.database() instanceof External external)) {
             return EmbeddedDatabase.check();
         }
@@ -240,14 +240,14 @@ final class DoctorCommand {
 
     private String chain() {
         installation.refuseNamelessChain();
-        health.ifPresent(ServiceHealth::checkChain);
+        health.ifPresent(InstallationHealthChecks::checkChain);
         return installation.hasChain()
                 ? "exists in " + home.resolve("chain")
                 : "will be called " + settings.application().governance().origin() + " for good";
     }
 
     private String packs() {
-        PluginReport report =
+        PluginJarCheckResults report =
                 PluginFolder.examine(settings.plugins(), settings.application().war());
         if (!report.refused().isEmpty()) {
             throw new StartFailedException("A start will leave out "

@@ -1,10 +1,10 @@
 package com.jitrace.launcher.cli;
 
 import com.jitrace.launcher.ear.EarWriter;
+import com.jitrace.launcher.plugins.BundledIndustryPacks;
 import com.jitrace.launcher.plugins.PluginFolder;
+import com.jitrace.launcher.plugins.PluginJarCheckResults;
 import com.jitrace.launcher.plugins.PluginJarStatus.Accepted;
-import com.jitrace.launcher.plugins.PluginReport;
-import com.jitrace.launcher.plugins.ShippedPacks;
 import com.jitrace.launcher.settings.LauncherSettings;
 import com.jitrace.launcher.trouble.StartFailedException;
 import java.nio.file.Files;
@@ -18,7 +18,7 @@ final class EarCommand {
     private EarCommand() {}
 
     /** A start goes on without a refused pack. Here a person is waiting, so nothing is written that lacks a brand's rules. */
-    static int run(ArchiveInstallation installation, List<String> arguments, Consumer<String> say) {
+    static int run(UnpackedInstallation installation, List<String> arguments, Consumer<String> say) {
         if (arguments.size() != 1 || !arguments.getFirst().endsWith(".ear")) {
             say.accept("usage: ear FILE.ear");
             return CommandLine.WRONG_USE;
@@ -27,7 +27,7 @@ final class EarCommand {
         Path application = settings.application().war();
         Path folder = settings.plugins().folder();
         say.accept("plugin folder  " + folder + (Files.isDirectory(folder) ? "" : " is not there"));
-        PluginReport packs = ShippedPacks.addTo(
+        PluginJarCheckResults packs = BundledIndustryPacks.addTo(
                 PluginFolder.examine(settings.plugins(), application),
                 settings.application().shippedPacks(),
                 say);

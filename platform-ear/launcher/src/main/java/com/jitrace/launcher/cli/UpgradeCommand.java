@@ -28,7 +28,7 @@ final class UpgradeCommand {
     }
 
     /** @param arguments the folder of the new archive, then what the backup wants to know */
-    int run(ArchiveInstallation installation, List<String> arguments, Consumer<String> say) {
+    int run(UnpackedInstallation installation, List<String> arguments, Consumer<String> say) {
         if (arguments.isEmpty()) {
             throw new StartFailedException("name the folder of the new archive, like /opt/jitrace-2.0.0");
         }
@@ -46,7 +46,7 @@ final class UpgradeCommand {
         return CommandLine.DONE;
     }
 
-    private static Version newer(ArchiveInstallation installation, Path next) {
+    private static Version newer(UnpackedInstallation installation, Path next) {
         if (!Files.isExecutable(next.resolve("bin/jitrace"))) {
             throw new StartFailedException(next + " is no unpacked archive of JiTrace: unpack it there first");
         }
@@ -69,7 +69,7 @@ final class UpgradeCommand {
     }
 
     /** Runs the new version's doctor with the settings of this one; its lines go to the terminal. */
-    private static boolean healthy(ArchiveInstallation installation, Path next) {
+    private static boolean healthy(UnpackedInstallation installation, Path next) {
         ProcessBuilder doctor = new ProcessBuilder(next.resolve("bin/jitrace").toString(), "doctor").inheritIO();
         installation.file().ifPresent(file -> doctor.environment().put("JITRACE_CONF", file.toString()));
         doctor.environment().put("JITRACE_HOME", installation.settings().home().toString());
@@ -83,7 +83,7 @@ final class UpgradeCommand {
         }
     }
 
-    private static void sayWhatIsLeft(ArchiveInstallation installation, Path next, Consumer<String> say) {
+    private static void sayWhatIsLeft(UnpackedInstallation installation, Path next, Consumer<String> say) {
         Path root = installation.root();
         say.accept("Left to do, on one web node at a time:");
         if (RunningLauncher.of(installation.settings().home()).isPresent()) {

@@ -16,7 +16,7 @@ public record DatabaseAdminAccess(String url, String options, Login administrato
     /** Values cross as text that any server reads back: times in UTC, small numbers as numbers. */
     private static final String PLAIN =
             "characterEncoding=UTF-8&connectionTimeZone=UTC&forceConnectionTimeZoneToSession=true"
-                    + "&tinyInt1isBit=false&connectTimeout=" + ConnectionAttempt.CONNECT_MILLIS_MAX;
+                    + "&tinyInt1isBit=false&connectTimeout=" + DatabaseConnectionResult.CONNECT_MILLIS_MAX;
 
     /** A server that has gone silent, or waits for room on its disk, must not hold up a move or a backup for ever. */
     private static final int ANSWER_SECONDS_MAX = 600;

@@ -114,7 +114,7 @@ final class DatabaseAdminRights {
             return Optional.empty();
         } catch (SQLException e) {
             String said = "The administrator " + server.administrator().user() + " cannot run \"" + sql + "\": "
-                    + ConnectionAttempt.reason(e) + ".";
+                    + DatabaseConnectionResult.reason(e) + ".";
             return Optional.of(DENIED.contains(e.getErrorCode()) ? said + " " + advice(sql) : said);
         }
     }

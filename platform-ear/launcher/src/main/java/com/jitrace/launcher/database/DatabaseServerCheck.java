@@ -116,7 +116,7 @@ public final class DatabaseServerCheck {
                     + ": wrong user or password (" + settings + ").";
         }
         String start = "The database at " + server.url() + " cannot be used by the " + who + " " + login.user() + ": "
-                + ConnectionAttempt.reason(e).replaceFirst("\\.$", "");
+                + DatabaseConnectionResult.reason(e).replaceFirst("\\.$", "");
         return isAboutTls(e)
                 ? start + ". It must offer TLS and prove who it is: name the authority of its certificate in "
                         + server.setting("CA") + "."

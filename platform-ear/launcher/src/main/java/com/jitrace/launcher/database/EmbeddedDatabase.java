@@ -206,10 +206,10 @@ public final class EmbeddedDatabase implements RunningDatabase {
                 STARTS_WITHIN,
                 () -> !server.alive()
                         || (server.logTail().contains("ready for connections")
-                                && ConnectionAttempt.of(url, administrator, "SELECT 1")
-                                        instanceof ConnectionAttempt.Done
-                                && ConnectionAttempt.of(poolUrl(), pool, "SELECT 1")
-                                        instanceof ConnectionAttempt.Done));
+                                && DatabaseConnectionResult.of(url, administrator, "SELECT 1")
+                                        instanceof DatabaseConnectionResult.Done
+                                && DatabaseConnectionResult.of(poolUrl(), pool, "SELECT 1")
+                                        instanceof DatabaseConnectionResult.Done));
         if (!works || !server.alive()) {
             throw new StartFailedException("The embedded database did not start: "
                     + server.logTail()

@@ -54,11 +54,11 @@ public final class ExternalDatabase implements RunningDatabase {
             throw new StartFailedException(String.join(" ", faults));
         }
         asAdministrator("CREATE DATABASE IF NOT EXISTS " + LOBBY);
-        if (poolLogin() instanceof ConnectionAttempt.NoRight) {
+        if (poolLogin() instanceof DatabaseConnectionResult.NoRight) {
             letPoolIn();
         }
-        ConnectionAttempt attempt = poolLogin();
-        if (!(attempt instanceof ConnectionAttempt.Done)) {
+        DatabaseConnectionResult attempt = poolLogin();
+        if (!(attempt instanceof DatabaseConnectionResult.Done)) {
             throw refused(attempt, "pool", choice.poolSettings(), choice.pool());
         }
     }
@@ -67,39 +67,41 @@ public final class ExternalDatabase implements RunningDatabase {
         URI server = URI.create(choice.url().substring("jdbc:".length()));
         try (Socket socket = new Socket()) {
             int port = server.getPort() < 0 ? USUAL_PORT : server.getPort();
-            socket.connect(new InetSocketAddress(server.getHost(), port), ConnectionAttempt.CONNECT_MILLIS_MAX);
+            socket.connect(new InetSocketAddress(server.getHost(), port), DatabaseConnectionResult.CONNECT_MILLIS_MAX);
             return true;
         } catch (IOException e) {
             return false;
         }
     }
 
-    private ConnectionAttempt poolLogin() {
-        return ConnectionAttempt.of(poolUrl(), choice.pool(), "SELECT 1");
+    private DatabaseConnectionResult poolLogin() {
+        return DatabaseConnectionResult.of(poolUrl(), choice.pool(), "SELECT 1");
     }
 
     private void letPoolIn() {
         String user = choice.pool().user().replace("'", "''");
-        ConnectionAttempt.Done hosts = asAdministrator("SELECT host FROM mysql.user WHERE user = '" + user + "'");
+        DatabaseConnectionResult.Done hosts =
+                asAdministrator("SELECT host FROM mysql.user WHERE user = '" + user + "'");
         for (String host : hosts.answers()) {
             asAdministrator("GRANT SELECT ON " + LOBBY + ".* TO '" + user + "'@'" + host.replace("'", "''") + "'");
         }
     }
 
-    ConnectionAttempt.Done asAdministrator(String sql) {
-        ConnectionAttempt attempt = ConnectionAttempt.of(choice.url() + "?" + options, choice.administrator(), sql);
-        if (attempt instanceof ConnectionAttempt.Done done) {
+    DatabaseConnectionResult.Done asAdministrator(String sql) {
+        DatabaseConnectionResult attempt =
+                DatabaseConnectionResult.of(choice.url() + "?" + options, choice.administrator(), sql);
+        if (attempt instanceof DatabaseConnectionResult.Done done) {
             return done;
         }
         throw refused(attempt, "administrator", choice.administratorSettings(), choice.administrator());
     }
 
-    private StartFailedException refused(ConnectionAttempt attempt, String who, String settings, Login login) {
-        if (attempt instanceof ConnectionAttempt.WrongPassword) {
+    private StartFailedException refused(DatabaseConnectionResult attempt, String who, String settings, Login login) {
+        if (attempt instanceof DatabaseConnectionResult.WrongPassword) {
             return new StartFailedException("The database at " + choice.url() + " refuses the " + who + " "
                     + login.user() + ": wrong user or password (" + settings + ")");
         }
-        if (attempt instanceof ConnectionAttempt.Unreachable unreachable) {
+        if (attempt instanceof DatabaseConnectionResult.Unreachable unreachable) {
             return new StartFailedException("The database at " + choice.url() + " cannot be used by the " + who + " "
                     + login.user() + ": " + unreachable.detail() + " (" + choice.setting("URL") + ")");
         }

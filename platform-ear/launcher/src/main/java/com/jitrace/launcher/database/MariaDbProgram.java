@@ -33,7 +33,8 @@ record MariaDbProgram(Path executable, Path share, String number) {
         Optional<DatabaseServerVersion> writer = writerOf(data);
         List<MariaDbProgram> found = new ArrayList<>();
         if (isMachineOfThePackedOne()) {
-            tried(MariaDbFiles.unpack(home.resolve("mariadb-" + PACKED_NUMBER)).resolve("bin/mariadbd"))
+            tried(MariaDbServerExtractor.unpack(home.resolve("mariadb-" + PACKED_NUMBER))
+                            .resolve("bin/mariadbd"))
                     .ifPresent(found::add);
         }
         Predicate<MariaDbProgram> same =

@@ -29,7 +29,7 @@ public record TableCount(long tables, long organisations) {
                             .count());
         } catch (SQLException e) {
             throw new StartFailedException(
-                    "The tables at " + server.url() + " cannot be counted: " + ConnectionAttempt.reason(e), e);
+                    "The tables at " + server.url() + " cannot be counted: " + DatabaseConnectionResult.reason(e), e);
         }
     }
 

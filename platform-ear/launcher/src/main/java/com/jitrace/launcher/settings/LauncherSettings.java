@@ -38,7 +38,7 @@ public record LauncherSettings(
             Monitors monitors,
             MailServerSettings mail,
             IdentityProviderSettings identityProviders,
-            OutboundHosts outboundHosts,
+            AllowedPrivateHosts outboundHosts,
             GeolocationSettings places) {
         public Web {
             publicUrl = publicUrl.map(url -> url.replaceFirst("/+$", ""));
@@ -184,7 +184,7 @@ public record LauncherSettings(
             Path chainJar,
             boolean demo,
             boolean demoParts,
-            PackSelection shippedPacks,
+            OfferedIndustryPacksSetting shippedPacks,
             int validators,
             int heapMegabytes,
             List<String> jvmOptions,
@@ -264,11 +264,11 @@ public record LauncherSettings(
 
     /** @param lookUp returns the value for the name of an environment variable; "" if it is not set */
     public static LauncherSettings from(UnaryOperator<String> lookUp) {
-        return from(lookUp, ProgramFiles.CHECKOUT);
+        return from(lookUp, ProgramFileLocations.CHECKOUT);
     }
 
     /** @param program where the program lies if no setting names another place */
-    public static LauncherSettings from(UnaryOperator<String> lookUp, ProgramFiles program) {
+    public static LauncherSettings from(UnaryOperator<String> lookUp, ProgramFileLocations program) {
         Path root = Path.of(or(lookUp, "JITRACE_ROOT", ".")).toAbsolutePath().normalize();
         Path home = root.resolve(or(lookUp, "JITRACE_HOME", "work")).normalize();
         boolean demo = yes(lookUp, "JITRACE_DEMO", yes(lookUp, "JITRACE_DEMO_DEFAULT", false));
@@ -282,7 +282,7 @@ public record LauncherSettings(
                 new Monitors(optional(lookUp, "JITRACE_MONITORING"), or(lookUp, "JITRACE_LOG_FORMAT", "text")),
                 MailServerSettings.read(lookUp),
                 new IdentityProviderSettings(lookUp.apply("JITRACE_IDENTITY_PROVIDERS")),
-                new OutboundHosts(lookUp.apply("JITRACE_OUTBOUND_HOSTS")),
+                new AllowedPrivateHosts(lookUp.apply("JITRACE_OUTBOUND_HOSTS")),
                 GeolocationSettings.read(lookUp, root, proxies));
         PluginRules plugins = new PluginRules(
                 root.resolve(
@@ -294,7 +294,8 @@ public record LauncherSettings(
                 root.resolve(or(lookUp, "JITRACE_CHAIN_JAR", program.chainJar())),
                 demo,
                 demo && yes(lookUp, "JITRACE_DEMO_PARTS", yes(lookUp, "JITRACE_DEMO_DEFAULT", false)),
-                new PackSelection(root.resolve(program.packs()), or(lookUp, "JITRACE_SHIPPED_PACKS", "all")),
+                new OfferedIndustryPacksSetting(
+                        root.resolve(program.packs()), or(lookUp, "JITRACE_SHIPPED_PACKS", "all")),
                 number(lookUp, "JITRACE_VALIDATORS", number(lookUp, "VALIDATORS", 1)),
                 number(lookUp, "JITRACE_HEAP_MB", 768),
                 optional(lookUp, "JITRACE_JVM_OPTIONS")

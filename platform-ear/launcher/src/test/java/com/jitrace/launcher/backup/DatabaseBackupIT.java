@@ -10,8 +10,8 @@ import com.jitrace.launcher.database.InstalledDatabaseState;
 import com.jitrace.launcher.database.JdbcStatements;
 import com.jitrace.launcher.database.RunningDatabase;
 import com.jitrace.launcher.home.DataFolder;
+import com.jitrace.launcher.placement.CrossServerDatabaseSnapshot;
 import com.jitrace.launcher.placement.DatabaseServerList;
-import com.jitrace.launcher.placement.MultiServerSnapshot;
 import com.jitrace.launcher.settings.LauncherSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -103,17 +103,17 @@ class DatabaseBackupIT {
 
     /** The other connections create a table after the first snapshot. */
     private void backUp(DatabaseServerList servers, DatabaseServerList other) throws IOException, SQLException {
-        MultiServerSnapshot.read(servers, said::add, snapshot -> {
+        CrossServerDatabaseSnapshot.read(servers, said::add, snapshot -> {
             JdbcStatements.execute(
                     other.connection(1), "CREATE TABLE IF NOT EXISTS jitracecontrol.young SELECT 1 AS id");
             write(snapshot);
         });
     }
 
-    private void write(MultiServerSnapshot snapshot) throws IOException, SQLException {
+    private void write(CrossServerDatabaseSnapshot snapshot) throws IOException, SQLException {
         try (BackupFile backup = BackupFile.create(folder.resolve("backup.tar.gz"))) {
             assertThat(snapshot.height()).isEqualTo(7);
-            for (MultiServerSnapshot.Part part : snapshot.parts()) {
+            for (CrossServerDatabaseSnapshot.Part part : snapshot.parts()) {
                 new DatabaseDump(part, backup).write();
             }
             backup.finish();

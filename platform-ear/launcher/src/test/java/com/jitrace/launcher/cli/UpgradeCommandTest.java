@@ -21,7 +21,7 @@ class UpgradeCommandTest {
     private final List<String> said = new ArrayList<>();
     private final List<List<String>> backups = new ArrayList<>();
     private int backupEndsWith = CommandLine.DONE;
-    private ArchiveInstallation installation;
+    private UnpackedInstallation installation;
 
     @BeforeEach
     void install() throws IOException {
@@ -29,7 +29,7 @@ class UpgradeCommandTest {
         Files.createDirectories(root.resolve("etc"));
         Files.writeString(root.resolve("etc/jitrace.conf"), "JITRACE_BASE_URL=https://trace.example.com\n");
         Map<String, String> given = Map.of("JITRACE_CONF", "etc/jitrace.conf");
-        installation = ArchiveInstallation.at(root, name -> given.getOrDefault(name, ""));
+        installation = UnpackedInstallation.at(root, name -> given.getOrDefault(name, ""));
     }
 
     @Test

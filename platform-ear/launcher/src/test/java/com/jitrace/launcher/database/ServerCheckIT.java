@@ -126,7 +126,8 @@ class ServerCheckIT {
     }
 
     private static void run(String sql) {
-        assertThat(ConnectionAttempt.of(database.url() + "?" + database.options(), database.administrator(), sql))
-                .isInstanceOf(ConnectionAttempt.Done.class);
+        assertThat(DatabaseConnectionResult.of(
+                        database.url() + "?" + database.options(), database.administrator(), sql))
+                .isInstanceOf(DatabaseConnectionResult.Done.class);
     }
 }

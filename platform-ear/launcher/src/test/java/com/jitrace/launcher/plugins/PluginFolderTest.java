@@ -59,7 +59,7 @@ class PluginFolderTest {
         Files.writeString(
                 folder.resolve("packs.sig"),
                 PackList.sign(Map.of("wine-pack.jar", PluginJarInspector.sha256(jar)), seed));
-        PluginReport report = PluginFolder.examine(new PluginRules(folder, false, Optional.of(key)), war);
+        PluginJarCheckResults report = PluginFolder.examine(new PluginRules(folder, false, Optional.of(key)), war);
         assertThat(report.accepted()).singleElement().matches(Accepted::signed);
     }
 
@@ -138,11 +138,11 @@ class PluginFolderTest {
                 .extension("p.X");
     }
 
-    private PluginReport examine(boolean unsigned) {
+    private PluginJarCheckResults examine(boolean unsigned) {
         return PluginFolder.examine(new PluginRules(folder, unsigned, Optional.empty()), war);
     }
 
-    private static Refused onlyRefusal(PluginReport report) {
+    private static Refused onlyRefusal(PluginJarCheckResults report) {
         assertThat(report.refused()).hasSize(1);
         return report.refused().get(0);
     }

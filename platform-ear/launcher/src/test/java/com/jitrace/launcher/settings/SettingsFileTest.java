@@ -41,9 +41,9 @@ class SettingsFileTest {
 
     @Test
     void theSampleSaysTheDefaultsOfTheCode() {
-        LauncherSettings usual = LauncherSettings.from(name -> "", ProgramFiles.ARCHIVE);
-        LauncherSettings written =
-                LauncherSettings.from(name -> SettingsFile.defaults().getOrDefault(name, ""), ProgramFiles.ARCHIVE);
+        LauncherSettings usual = LauncherSettings.from(name -> "", ProgramFileLocations.ARCHIVE);
+        LauncherSettings written = LauncherSettings.from(
+                name -> SettingsFile.defaults().getOrDefault(name, ""), ProgramFileLocations.ARCHIVE);
         assertThat(written.home()).isEqualTo(usual.home());
         assertThat(written.web()).isEqualTo(usual.web());
         assertThat(written.database()).isEqualTo(usual.database());

@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 public final class BrandPacks {
     private final List<PackDescription> installed;
     private final List<BrandPackSettings> choices;
-    private final OwnRules own;
+    private final BrandOwnRulePack own;
     private final List<EnabledPack> enabled;
 
-    BrandPacks(List<PackDescription> installed, List<BrandPackSettings> choices, OwnRules own) {
+    BrandPacks(List<PackDescription> installed, List<BrandPackSettings> choices, BrandOwnRulePack own) {
         this.installed = installed;
         this.choices = choices;
         this.own = own;
@@ -57,7 +57,7 @@ public final class BrandPacks {
     /** Whether a value is of a pack that is no longer installed, and that the brand has not switched off. */
     public boolean isOfMissingPack(String name) {
         String id = name.split("\\.", 2)[0];
-        return !id.equals(OwnRules.PACK)
+        return !id.equals(BrandOwnRulePack.PACK)
                 && installed.stream().noneMatch(pack -> pack.id().equals(id))
                 && choice(id).map(BrandPackSettings::enabled).orElse(true);
     }
@@ -69,7 +69,7 @@ public final class BrandPacks {
                 .toList();
     }
 
-    public OwnRules own() {
+    public BrandOwnRulePack own() {
         return own;
     }
 
@@ -91,7 +91,7 @@ public final class BrandPacks {
 
     /** The field of any installed pack or of the brand with this name, also if it takes no new values. */
     public Optional<PackField> field(String name) {
-        Stream<PackDescription> packs = name.startsWith(OwnRules.PACK + ".")
+        Stream<PackDescription> packs = name.startsWith(BrandOwnRulePack.PACK + ".")
                 ? Stream.of(own.description())
                 : installed.stream().filter(pack -> pack.owns(name));
         return packs.flatMap(pack -> pack.allFields().fields().stream())

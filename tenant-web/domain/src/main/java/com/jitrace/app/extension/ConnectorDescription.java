@@ -34,7 +34,7 @@ public record ConnectorDescription(
                 id,
                 Objects.requireNonNull(connector.packId()),
                 connector.getClass(),
-                PackRunner.atMost(SETTINGS_MAX, connector.settings()),
+                IndustryPackRunner.atMost(SETTINGS_MAX, connector.settings()),
                 texts(connector, Language.ENGLISH),
                 texts(connector, Language.CHINESE));
     }

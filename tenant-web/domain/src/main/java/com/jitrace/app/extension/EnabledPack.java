@@ -8,13 +8,14 @@ import java.util.Optional;
  *
  * @param stopOnFailure whether a step is refused when the pack fails to check it
  */
-public record EnabledPack(PackDescription pack, Values settings, boolean stopOnFailure, Optional<OwnRules> own) {
+public record EnabledPack(
+        PackDescription pack, Values settings, boolean stopOnFailure, Optional<BrandOwnRulePack> own) {
     public EnabledPack(PackDescription pack, Values settings, boolean stopOnFailure) {
         this(pack, settings, stopOnFailure, Optional.empty());
     }
 
     /** The fields and steps that take new values. */
     public PackDescription inputs() {
-        return own.map(OwnRules::inputs).orElse(pack);
+        return own.map(BrandOwnRulePack::inputs).orElse(pack);
     }
 }

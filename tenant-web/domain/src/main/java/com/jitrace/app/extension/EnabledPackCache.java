@@ -54,14 +54,14 @@ public class EnabledPackCache {
                 () -> new BrandPacks(
                         installedPackRegistry.all(),
                         brandPackSettingsRepository.all(),
-                        ruleSets.inForce().map(OwnRules::of).orElse(OwnRules.NONE)));
+                        ruleSets.inForce().map(BrandOwnRulePack::of).orElse(BrandOwnRulePack.NONE)));
     }
 
     /** The own rules that judge the entry at this place in the log. */
-    public OwnRules ownAt(long leafIndex) {
-        OwnRules present = of().own();
+    public BrandOwnRulePack ownAt(long leafIndex) {
+        BrandOwnRulePack present = of().own();
         return present.leafIndex() < leafIndex
                 ? present
-                : ruleSets.inForceAt(leafIndex).map(OwnRules::of).orElse(OwnRules.NONE);
+                : ruleSets.inForceAt(leafIndex).map(BrandOwnRulePack::of).orElse(BrandOwnRulePack.NONE);
     }
 }

@@ -33,13 +33,14 @@ public class InstalledConnectorRegistry {
     private record Installed(Connector code, ConnectorDescription description) {}
 
     private final Map<String, Installed> installed = new TreeMap<>();
-    private final PackRunner runner;
+    private final IndustryPackRunner industryPackRunner;
 
     @Inject
-    InstalledConnectorRegistry(@Any Instance<Connector> found, PackRunner runner) {
-        this.runner = runner;
+    InstalledConnectorRegistry(@Any Instance<Connector> found, IndustryPackRunner industryPackRunner) {
+        this.industryPackRunner = industryPackRunner;
         for (Connector connector : found) {
-            runner.run(connector.getClass().getName(), "declarations", CALL_LIMIT, () -> describeNew(connector))
+            industryPackRunner
+                    .run(connector.getClass().getName(), "declarations", CALL_LIMIT, () -> describeNew(connector))
                     .ifPresent(description -> installed.put(description.id(), new Installed(connector, description)));
         }
     }
@@ -71,6 +72,8 @@ public class InstalledConnectorRegistry {
                         fault.phrase().key(), connector.description().say(fault.phrase()));
             }
         };
-        return runner.run(id, kind.getSimpleName(), CALL_LIMIT, code).orElseGet(Broken::new);
+        return industryPackRunner
+                .run(id, kind.getSimpleName(), CALL_LIMIT, code)
+                .orElseGet(Broken::new);
     }
 }

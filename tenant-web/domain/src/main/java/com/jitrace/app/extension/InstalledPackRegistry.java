@@ -16,25 +16,26 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** The packs that were accepted at the start. One that cannot describe itself is left out, and is among the {@linkplain PackRunner#faults faults}. */
+/** The packs that were accepted at the start. One that cannot describe itself is left out, and is among the {@linkplain IndustryPackRunner#faults faults}. */
 @ApplicationScoped
 public class InstalledPackRegistry {
     private static final Duration DESCRIBED_WITHIN = Duration.ofSeconds(15);
 
     private final Map<String, IndustryPack> code = new HashMap<>();
     private final Map<String, PackDescription> descriptions = new TreeMap<>();
-    private final PackRunner runner;
+    private final IndustryPackRunner industryPackRunner;
 
     @Inject
-    InstalledPackRegistry(@Any Instance<IndustryPack> found, PackRunner runner) {
-        this(found.stream().toList(), runner, DESCRIBED_WITHIN);
+    InstalledPackRegistry(@Any Instance<IndustryPack> found, IndustryPackRunner industryPackRunner) {
+        this(found.stream().toList(), industryPackRunner, DESCRIBED_WITHIN);
     }
 
-    InstalledPackRegistry(List<IndustryPack> found, PackRunner runner, Duration limit) {
-        this.runner = runner;
+    InstalledPackRegistry(List<IndustryPack> found, IndustryPackRunner industryPackRunner, Duration limit) {
+        this.industryPackRunner = industryPackRunner;
         for (IndustryPack pack : found) {
-            runner.run(pack.getClass().getName(), "id", limit, pack::id)
-                    .flatMap(id -> runner.run(id, "declarations", limit, () -> PackDescription.read(pack)))
+            industryPackRunner
+                    .run(pack.getClass().getName(), "id", limit, pack::id)
+                    .flatMap(id -> industryPackRunner.run(id, "declarations", limit, () -> PackDescription.read(pack)))
                     .ifPresent(description -> {
                         code.put(description.id(), pack);
                         descriptions.put(description.id(), description);
@@ -65,6 +66,6 @@ public class InstalledPackRegistry {
     /** The only way to a pack's code; empty when it fails. */
     <T> Optional<T> call(PackDescription pack, String method, Duration limit, Function<IndustryPack, T> call) {
         IndustryPack instance = Objects.requireNonNull(code.get(pack.id()));
-        return runner.run(pack.id(), method, limit, () -> call.apply(instance));
+        return industryPackRunner.run(pack.id(), method, limit, () -> call.apply(instance));
     }
 }

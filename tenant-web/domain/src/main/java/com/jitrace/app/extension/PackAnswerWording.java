@@ -43,11 +43,11 @@ final class PackAnswerWording {
     }
 
     List<PackPageSection> sections(List<Section> sections) {
-        return PackRunner.atMost(SECTIONS_MAX, sections).stream()
+        return IndustryPackRunner.atMost(SECTIONS_MAX, sections).stream()
                 .map(section -> new PackPageSection(
                         say(Phrase.key(section.titleKey())),
                         texts.language().toLanguageTag(),
-                        PackRunner.atMost(ROWS_MAX, section.blocks()).stream()
+                        IndustryPackRunner.atMost(ROWS_MAX, section.blocks()).stream()
                                 .filter(this::hasRows)
                                 .map(this::block)
                                 .toList()))
@@ -57,7 +57,7 @@ final class PackAnswerWording {
 
     /** Days and numbers stay canonical, so that a spreadsheet can sort them. */
     List<List<String>> reportRows(List<List<Phrase>> all, int columns) {
-        return PackRunner.atMost(ROWS_MAX, all).stream()
+        return IndustryPackRunner.atMost(ROWS_MAX, all).stream()
                 .map(row -> {
                     if (row.size() != columns) {
                         throw new IllegalArgumentException(

@@ -57,7 +57,7 @@ public class PackCaller {
         }
         return installedPackRegistry
                 .call(pack, "checkTogether", limit, code -> {
-                    List<Problem> problems = PackRunner.atMost(
+                    List<Problem> problems = IndustryPackRunner.atMost(
                             PackDescription.DECLARATIONS_MAX,
                             code.checkTogether(
                                     new HashMap<>(fields.values(named).byId())));
@@ -145,7 +145,7 @@ public class PackCaller {
         return call(
                 item,
                 "labelLines",
-                code -> PackRunner.atMost(LABEL_LINES_MAX, code.labelLines(item.context())).stream()
+                code -> IndustryPackRunner.atMost(LABEL_LINES_MAX, code.labelLines(item.context())).stream()
                         .map(line -> PackAnswerWording.atMost(
                                         LABEL_LINE_CHARACTERS_MAX,
                                         item.pack().texts(language).say(line))
@@ -177,7 +177,7 @@ public class PackCaller {
                 pack,
                 "passportDocument",
                 limit,
-                code -> PackRunner.atMost(DocumentValue.VALUES_MAX, code.passportDocument(form, passport)));
+                code -> IndustryPackRunner.atMost(DocumentValue.VALUES_MAX, code.passportDocument(form, passport)));
     }
 
     private Optional<List<PackFinding>> findings(
@@ -205,7 +205,7 @@ public class PackCaller {
                         .sorted(Comparator.comparing(Finding::severity))
                         .limit(FINDINGS_MAX)
                         .toList()
-                : PackRunner.atMost(FINDINGS_MAX, findings);
+                : IndustryPackRunner.atMost(FINDINGS_MAX, findings);
     }
 
     private static PackFinding worded(PackDescription pack, Finding finding) {

@@ -1,6 +1,6 @@
 package com.jitrace.app.extension;
 
-import com.jitrace.app.sync.document.StepDocument;
+import com.jitrace.app.sync.document.StepPackValuesDocument;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.spi.Act;
 import com.jitrace.spi.BusinessStep;
@@ -84,7 +84,7 @@ public record PackDescription(
     }
 
     private static <T> List<T> bounded(List<T> declared) {
-        return PackRunner.atMost(DECLARATIONS_MAX, declared);
+        return IndustryPackRunner.atMost(DECLARATIONS_MAX, declared);
     }
 
     /** English for a language that the pack lacks. */
@@ -150,7 +150,7 @@ public record PackDescription(
     }
 
     /** The pack's share of a stored step's values. */
-    public Values stepValues(StepDocument document) {
+    public Values stepValues(StepPackValuesDocument document) {
         Values values = stepFields(document.step()).values(document.values());
         String passed = document.values().get(qualified(Facts.PASSED));
         if (!isOwn() || passed == null) {
@@ -161,9 +161,9 @@ public record PackDescription(
         return new Values(withResult);
     }
 
-    /** Whether it is a brand's {@link OwnRules}. */
+    /** Whether it is a brand's {@link BrandOwnRulePack}. */
     public boolean isOwn() {
-        return id.equals(OwnRules.PACK);
+        return id.equals(BrandOwnRulePack.PACK);
     }
 
     /** How many of an item's newest steps it sees. Own rules run no foreign code, and must find a failed test of any age. */

@@ -3,7 +3,7 @@ package com.jitrace.app.extension;
 import com.jitrace.app.organisation.background.BackgroundWorker;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.document.CanonicalValueJson;
-import com.jitrace.app.sync.document.StepDocument;
+import com.jitrace.app.sync.document.StepPackValuesDocument;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -53,9 +53,9 @@ public class PackFieldLabelStore implements BackgroundWorker {
     }
 
     /** The values of a step, and whether they were within the limits of the brand's own step. */
-    public List<LabelledValue> of(BrandPacks packs, StepDocument document, Language language) {
+    public List<LabelledValue> of(BrandPacks packs, StepPackValuesDocument document, Language language) {
         Map<String, String> typed = new HashMap<>(document.values());
-        typed.keySet().removeIf(OwnRules::isResult);
+        typed.keySet().removeIf(BrandOwnRulePack::isResult);
         Texts texts = Texts.in(language);
         return Stream.concat(
                         of(packs, typed, language).stream(),
@@ -84,7 +84,7 @@ public class PackFieldLabelStore implements BackgroundWorker {
     }
 
     public BilingualText ofPack(String id) {
-        if (id.equals(OwnRules.PACK)) {
+        if (id.equals(BrandOwnRulePack.PACK)) {
             return BilingualText.of("nav.rules");
         }
         return BilingualText.by(language -> labels().getOrDefault(key(language, "pack", id), id));

@@ -24,7 +24,7 @@ public class PackSettingsService {
     private final InstalledPackRegistry installedPackRegistry;
     private final SecurityLog log;
     private final BrandPackSettingsRepository brandPackSettingsRepository;
-    private final PackReviewCursorRepository packReviewCursorRepository;
+    private final PackStepCursorRepository packStepCursorRepository;
 
     @Inject
     PackSettingsService(
@@ -33,13 +33,13 @@ public class PackSettingsService {
             InstalledPackRegistry installedPackRegistry,
             SecurityLog log,
             BrandPackSettingsRepository brandPackSettingsRepository,
-            PackReviewCursorRepository packReviewCursorRepository) {
+            PackStepCursorRepository packStepCursorRepository) {
         this.unitOfWork = unitOfWork;
         this.enabledPackCache = enabledPackCache;
         this.installedPackRegistry = installedPackRegistry;
         this.log = log;
         this.brandPackSettingsRepository = brandPackSettingsRepository;
-        this.packReviewCursorRepository = packReviewCursorRepository;
+        this.packStepCursorRepository = packStepCursorRepository;
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
@@ -82,7 +82,7 @@ public class PackSettingsService {
                     choice.enabled() ? SecurityEvent.Kind.PACK_ON : SecurityEvent.Kind.PACK_OFF,
                     choice.pack());
             brandPackSettingsRepository.store(choice);
-            packReviewCursorRepository.followChoices(enabledPackCache.of().own().file());
+            packStepCursorRepository.followChoices(enabledPackCache.of().own().file());
             return new SaveResult.Stored(List.of(choice.pack()), 0, 1, List.of());
         });
     }

@@ -9,8 +9,8 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
-import com.jitrace.app.sync.document.StepDocument;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.document.StepPackValuesDocument;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
 import com.jitrace.spi.Act;
@@ -86,7 +86,7 @@ public class PackStepService {
             PackDescription own = enabledPackCache.of(party.tenant()).own().inputs();
             // two brands can use one id for different steps
             if (withSteps.size() > 1) {
-                own = own.withId(OwnRules.taggedId(party.tenant()));
+                own = own.withId(BrandOwnRulePack.taggedId(party.tenant()));
                 brands.put(
                         own,
                         organisationDirectory
@@ -109,7 +109,7 @@ public class PackStepService {
                                 .map(party ->
                                         enabledPackCache.of(party.tenant()).own())
                                 .filter(own -> !own.file().steps().isEmpty())
-                                .map(OwnRules::inputs))
+                                .map(BrandOwnRulePack::inputs))
                 .toList();
     }
 
@@ -139,7 +139,7 @@ public class PackStepService {
     }
 
     /** Only the step's author and the brand have its values. */
-    public Optional<StoredStep> stored(ItemEvent event, Language language) {
+    public Optional<StoredStep> stored(ItemJourneyStep event, Language language) {
         OrganisationId self = unitOfWork.user().organisation();
         return event.doc().isEmpty()
                 ? Optional.empty()
@@ -147,7 +147,7 @@ public class PackStepService {
                         .readDatabaseOf(self, () -> commitmentOpeningRepository.findAll(List.of(event.doc())))
                         .stream()
                         .findFirst()
-                        .flatMap(StepDocument::of)
+                        .flatMap(StepPackValuesDocument::of)
                         .map(document -> {
                             BrandPacks brand = enabledPackCache.of(organisationDirectory
                                     .partyById(event.author())
@@ -166,7 +166,8 @@ public class PackStepService {
                                                     reader -> packFieldLabelStore.ofStep(brand, step, reader))),
                                     packFieldLabelStore.of(
                                             brand,
-                                            new StepDocument(document.step(), byIsFile.getOrDefault(false, Map.of())),
+                                            new StepPackValuesDocument(
+                                                    document.step(), byIsFile.getOrDefault(false, Map.of())),
                                             language),
                                     packFieldLabelStore.of(brand, byIsFile.getOrDefault(true, Map.of()), language));
                         });

@@ -1,7 +1,7 @@
 package com.jitrace.app.extension;
 
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.feature.FeatureUsageProbe;
+import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.schema.DatabaseTable;
 import com.jitrace.app.organisation.schema.TableOwner;
 import jakarta.enterprise.context.Dependent;
@@ -22,7 +22,7 @@ class PackTables implements TableOwner {
     }
 
     @Produces
-    static FeatureUse useOfPackChoice() {
-        return new FeatureUse(Feature.PACKS, "SELECT 1 FROM pack_choice");
+    static FeatureUsageProbe useOfPackChoice() {
+        return new FeatureUsageProbe(OptionalBrandFeature.PACKS, "SELECT 1 FROM pack_choice");
     }
 }

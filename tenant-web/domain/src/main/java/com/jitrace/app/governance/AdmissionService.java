@@ -13,8 +13,8 @@ import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.document.CommitmentFactory;
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.CodeLicenceStatement;
 import com.jitrace.chain.entry.GovernanceStatement;
-import com.jitrace.chain.entry.LicenceStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Arrays;
@@ -51,7 +51,7 @@ public class AdmissionService {
     private final Keyring keyring;
     private final ProposalService proposalService;
     private final CommitmentFactory commitmentFactory;
-    private final PartnerRequestRepository partnerRequestRepository;
+    private final PartnerAdmissionApplicationRepository partnerAdmissionApplicationRepository;
 
     @Inject
     AdmissionService(
@@ -60,13 +60,13 @@ public class AdmissionService {
             Keyring keyring,
             ProposalService proposalService,
             CommitmentFactory commitmentFactory,
-            PartnerRequestRepository partnerRequestRepository) {
+            PartnerAdmissionApplicationRepository partnerAdmissionApplicationRepository) {
         this.unitOfWork = unitOfWork;
         this.organisationDirectory = organisationDirectory;
         this.keyring = keyring;
         this.proposalService = proposalService;
         this.commitmentFactory = commitmentFactory;
-        this.partnerRequestRepository = partnerRequestRepository;
+        this.partnerAdmissionApplicationRepository = partnerAdmissionApplicationRepository;
     }
 
     /**
@@ -158,9 +158,9 @@ public class AdmissionService {
                 operator.organisation(),
                 () -> commitmentFactory.createCommitment(CanonicalJson.EMPTY.with("name", organisation.name())));
         unitOfWork.inControlDatabase(() -> {
-            partnerRequestRepository
+            partnerAdmissionApplicationRepository
                     .find(brand.value(), partner.value())
-                    .ifPresent(request -> request.moveTo(PartnerRequest.State.PROPOSED));
+                    .ifPresent(request -> request.moveTo(PartnerAdmissionApplication.State.PROPOSED));
             return true;
         });
         return Optional.of(proposalService.propose(
@@ -185,8 +185,8 @@ public class AdmissionService {
         return unitOfWork.inDatabaseOf(organisation, () -> keyring.partyKey(organisation, party, tenant));
     }
 
-    private LicenceStatement licence(String brandParty, Grant grant) {
-        return new LicenceStatement(List.of(), unitOfWork.newId(), brandParty, grant.codes(), grant.until());
+    private CodeLicenceStatement licence(String brandParty, Grant grant) {
+        return new CodeLicenceStatement(List.of(), unitOfWork.newId(), brandParty, grant.codes(), grant.until());
     }
 
     private static String base64(PartyKey key) {

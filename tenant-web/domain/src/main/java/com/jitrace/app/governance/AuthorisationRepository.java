@@ -6,7 +6,7 @@ import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.AuthoriseStatement;
-import com.jitrace.chain.entry.RevokeStatement;
+import com.jitrace.chain.entry.RevokeAuthorisationStatement;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -38,7 +38,7 @@ class AuthorisationRepository {
         return outbox.add(admin.organisation(), brandParty, "authorise", admin, List.of(authorisation));
     }
 
-    long add(SignedInUser admin, String brandParty, RevokeStatement revocation) {
+    long add(SignedInUser admin, String brandParty, RevokeAuthorisationStatement revocation) {
         return outbox.add(admin.organisation(), brandParty, "revoke", admin, List.of(revocation));
     }
 

@@ -1,8 +1,8 @@
 package com.jitrace.app.governance;
 
 import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.governance.territory.TerritoryInput;
 import com.jitrace.app.governance.territory.TerritoryService;
-import com.jitrace.app.governance.territory.TypedTerritory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -12,9 +12,9 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.AuthoriseStatement;
-import com.jitrace.chain.entry.AuthorisedAct;
-import com.jitrace.chain.entry.RevokeStatement;
+import com.jitrace.chain.entry.RevokeAuthorisationStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Comparator;
@@ -37,7 +37,7 @@ public class AuthorisationService {
      * @param from first moment, milliseconds since 1970, UTC
      * @param until last moment, milliseconds since 1970, UTC
      */
-    public record Scope(Set<AuthorisedAct> acts, Set<String> products, Set<String> regions, long from, long until) {}
+    public record Scope(Set<AuthorisableAct> acts, Set<String> products, Set<String> regions, long from, long until) {}
 
     private final UnitOfWork unitOfWork;
     private final OrganisationDirectory organisationDirectory;
@@ -66,14 +66,14 @@ public class AuthorisationService {
     public long authorise(String partnerParty, Scope scope) {
         SignedInUser admin = unitOfWork.user();
         OrganisationId brand = admin.organisation();
-        List<String> regions = TypedTerritory.regionsOf(scope.regions());
+        List<String> regions = TerritoryInput.regionsOf(scope.regions());
         AuthoriseStatement statement = new AuthoriseStatement(
                 unitOfWork.newId(),
                 partnerParty,
                 scope.products().stream().sorted().toList(),
-                scope.acts().contains(AuthorisedAct.AUTHORISE) ? AreaHierarchy.withParts(regions) : regions,
+                scope.acts().contains(AuthorisableAct.AUTHORISE) ? AreaHierarchy.withParts(regions) : regions,
                 scope.acts().stream()
-                        .sorted(Comparator.comparing(AuthorisedAct::written))
+                        .sorted(Comparator.comparing(AuthorisableAct::written))
                         .toList(),
                 scope.from(),
                 scope.until(),
@@ -98,7 +98,7 @@ public class AuthorisationService {
     }
 
     /** Ends with that of this authorisation. A revocation reaches only one tier further down, so those between it and a third tier go first. */
-    public static List<RevokeStatement> revocations(List<CertifiedAuthorisation> all, String id) {
+    public static List<RevokeAuthorisationStatement> revocations(List<CertifiedAuthorisation> all, String id) {
         Set<String> passedOn = all.stream()
                 .filter(auth -> !auth.revoked())
                 .map(CertifiedAuthorisation::parent)
@@ -109,7 +109,7 @@ public class AuthorisationService {
                                 .map(CertifiedAuthorisation::id)
                                 .filter(passedOn::contains),
                         Stream.of(id))
-                .map(RevokeStatement::new)
+                .map(RevokeAuthorisationStatement::new)
                 .toList();
     }
 

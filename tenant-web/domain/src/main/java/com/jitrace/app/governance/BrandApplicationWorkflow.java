@@ -18,7 +18,7 @@ class BrandApplicationWorkflow {
     private final ApplicantMailSender applicantMailSender;
     private final ApplicantProductService applicantProductService;
     private final BrandApplicationRepository brandApplicationRepository;
-    private final PartnerRequestRepository partnerRequestRepository;
+    private final PartnerAdmissionApplicationRepository partnerAdmissionApplicationRepository;
 
     @Inject
     BrandApplicationWorkflow(
@@ -26,12 +26,12 @@ class BrandApplicationWorkflow {
             ApplicantMailSender applicantMailSender,
             ApplicantProductService applicantProductService,
             BrandApplicationRepository brandApplicationRepository,
-            PartnerRequestRepository partnerRequestRepository) {
+            PartnerAdmissionApplicationRepository partnerAdmissionApplicationRepository) {
         this.applicantProductService = applicantProductService;
         this.databases = databases;
         this.applicantMailSender = applicantMailSender;
         this.brandApplicationRepository = brandApplicationRepository;
-        this.partnerRequestRepository = partnerRequestRepository;
+        this.partnerAdmissionApplicationRepository = partnerAdmissionApplicationRepository;
     }
 
     /** Open ones first, and among them those with a validated domain. */
@@ -58,7 +58,10 @@ class BrandApplicationWorkflow {
     }
 
     /** Moves the application or request for which the proposal was made, if it still waits for that proposal. */
-    void move(GovernanceProposal proposal, BrandApplication.State application, PartnerRequest.State request) {
+    void move(
+            GovernanceProposal proposal,
+            BrandApplication.State application,
+            PartnerAdmissionApplication.State request) {
         CanonicalJson content = proposal.content();
         databases.inControlTransaction(() -> {
             if (proposal.kind() == GovernanceProposal.Kind.BRAND) {
@@ -67,9 +70,9 @@ class BrandApplicationWorkflow {
                         .filter(found -> found.state() == BrandApplication.State.PROPOSED)
                         .ifPresent(found -> applicantMailSender.move(found, application));
             } else if (proposal.kind() == GovernanceProposal.Kind.PARTNER) {
-                partnerRequestRepository
+                partnerAdmissionApplicationRepository
                         .find(content.text("brand"), content.text("partner"))
-                        .filter(found -> found.state() == PartnerRequest.State.PROPOSED)
+                        .filter(found -> found.state() == PartnerAdmissionApplication.State.PROPOSED)
                         .ifPresent(found -> found.moveTo(request));
             }
             return true;

@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.EquivocationStatement;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.NetworkState;
+import com.jitrace.chain.gateway.ChainNetworkStatus;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -67,7 +67,7 @@ public class EquivocationReportService {
                                 List.of(statement(lie)))));
     }
 
-    private static EquivocationStatement statement(NetworkState.Evidence lie) {
+    private static EquivocationStatement statement(ChainNetworkStatus.Evidence lie) {
         return new EquivocationStatement(
                 lie.vkey(),
                 new EquivocationStatement.Exhibit(lie.first(), Optional.empty()),

@@ -2,7 +2,7 @@ package com.jitrace.app.governance;
 
 import com.jitrace.chain.entry.GovernanceStatement;
 import com.jitrace.chain.entry.OperatorApproval;
-import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.GovernanceOperatorSet;
 import com.jitrace.chain.signing.SecretKey;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +57,7 @@ public final class OperatorKeys {
             throw new IllegalStateException("the key of " + operator + " is gone");
         }
         return statements.stream()
-                .map(bare -> OperatorSet.sign(bare.withApprovals(List.of()), chainId, operator, kept.key())
+                .map(bare -> GovernanceOperatorSet.sign(bare.withApprovals(List.of()), chainId, operator, kept.key())
                         .approvals()
                         .get(0))
                 .toList();

@@ -2,7 +2,7 @@ package com.jitrace.app.governance;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.suspension.Suspension;
+import com.jitrace.app.organisation.suspension.BrandSuspension;
 import com.jitrace.app.organisation.suspension.SuspensionQueries;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -41,7 +41,8 @@ public class PartnerInvitationService {
     public record NotInvited(String code) implements Outcome {}
 
     /** A partner that is not admitted yet. */
-    public record Waiting(String brandId, String brand, String partnerId, String partner, PartnerRequest.State state) {}
+    public record Waiting(
+            String brandId, String brand, String partnerId, String partner, PartnerAdmissionApplication.State state) {}
 
     /** What a new partner does for the brand; it decides the roles of its first account. */
     public enum Trade {
@@ -66,37 +67,38 @@ public class PartnerInvitationService {
     }
 
     private final UnitOfWork unitOfWork;
-    private final PartnerRequestCreator partnerRequestCreator;
+    private final PartnerAdmissionRequestCreator partnerAdmissionRequestCreator;
     private final OrganisationPartyQueries organisationPartyQueries;
-    private final PartnerRequestRepository partnerRequestRepository;
+    private final PartnerAdmissionApplicationRepository partnerAdmissionApplicationRepository;
     private final SuspensionQueries suspensionQueries;
 
     @Inject
     PartnerInvitationService(
             UnitOfWork unitOfWork,
-            PartnerRequestCreator partnerRequestCreator,
+            PartnerAdmissionRequestCreator partnerAdmissionRequestCreator,
             OrganisationPartyQueries organisationPartyQueries,
-            PartnerRequestRepository partnerRequestRepository,
+            PartnerAdmissionApplicationRepository partnerAdmissionApplicationRepository,
             SuspensionQueries suspensionQueries) {
         this.unitOfWork = unitOfWork;
-        this.partnerRequestCreator = partnerRequestCreator;
+        this.partnerAdmissionRequestCreator = partnerAdmissionRequestCreator;
         this.organisationPartyQueries = organisationPartyQueries;
-        this.partnerRequestRepository = partnerRequestRepository;
+        this.partnerAdmissionApplicationRepository = partnerAdmissionApplicationRepository;
         this.suspensionQueries = suspensionQueries;
     }
 
     /** Creates a new organisation. With the returned link its first account can be opened, which can then invite others. */
     public Outcome inviteNew(String name, String login, Trade trade) {
         if (unitOfWork.inTransaction(suspensionQueries::isInForce)) {
-            return new NotInvited(Suspension.REFUSAL);
+            return new NotInvited(BrandSuspension.REFUSAL);
         }
         OrganisationId brand = unitOfWork.user().organisation();
-        Optional<String> fault =
-                partnerRequestCreator.againstName(brand, name).or(() -> partnerRequestCreator.againstLogin(login));
+        Optional<String> fault = partnerAdmissionRequestCreator
+                .againstName(brand, name)
+                .or(() -> partnerAdmissionRequestCreator.againstLogin(login));
         if (fault.isPresent()) {
             return new NotInvited(fault.get());
         }
-        return partnerRequestCreator
+        return partnerAdmissionRequestCreator
                 .create(brand, name, login, trade.roles())
                 .<Outcome>map(created -> new Invited(name, created.token()))
                 .orElseGet(() -> new NotInvited("apply.name-taken"));
@@ -105,16 +107,16 @@ public class PartnerInvitationService {
     /** Asks the operators to admit an existing organisation, which told the brand its reference. */
     public Outcome inviteKnown(String reference) {
         Optional<String> fault = unitOfWork.inTransaction(suspensionQueries::isInForce)
-                ? Optional.of(Suspension.REFUSAL)
-                : partnerRequestCreator.againstNumber(unitOfWork.user().organisation());
+                ? Optional.of(BrandSuspension.REFUSAL)
+                : partnerAdmissionRequestCreator.againstNumber(unitOfWork.user().organisation());
         if (fault.isPresent()) {
             return new NotInvited(fault.get());
         }
-        Optional<Organisation> partner = partnerRequestCreator.byReference(reference);
+        Optional<Organisation> partner = partnerAdmissionRequestCreator.byReference(reference);
         if (partner.isEmpty()) {
             return new NotInvited("partners.reference-unknown");
         }
-        return partnerRequestCreator.ask(
+        return partnerAdmissionRequestCreator.ask(
                         unitOfWork.user().organisation(), partner.get().id())
                 ? new Asked(partner.get().name())
                 : new NotInvited("partners.asked-already");
@@ -130,12 +132,12 @@ public class PartnerInvitationService {
     @Allowed(Role.OPERATOR)
     public List<Waiting> open() {
         return all().stream()
-                .filter(waiting -> waiting.state() != PartnerRequest.State.ADMITTED)
+                .filter(waiting -> waiting.state() != PartnerAdmissionApplication.State.ADMITTED)
                 .toList();
     }
 
     private List<Waiting> all() {
-        return unitOfWork.inControlDatabase(() -> partnerRequestRepository.all().stream()
+        return unitOfWork.inControlDatabase(() -> partnerAdmissionApplicationRepository.all().stream()
                 .map(r -> new Waiting(
                         r.brandId(),
                         organisationPartyQueries

@@ -26,25 +26,26 @@ class PartnerQuota {
     private final UnitOfWork unitOfWork;
     private final ReadModelQueries readModelQueries;
     private final OrganisationPartyQueries organisationPartyQueries;
-    private final PartnerRequestRepository partnerRequestRepository;
+    private final PartnerAdmissionApplicationRepository partnerAdmissionApplicationRepository;
 
     @Inject
     PartnerQuota(
             UnitOfWork unitOfWork,
             ReadModelQueries readModelQueries,
             OrganisationPartyQueries organisationPartyQueries,
-            PartnerRequestRepository partnerRequestRepository) {
+            PartnerAdmissionApplicationRepository partnerAdmissionApplicationRepository) {
         this.unitOfWork = unitOfWork;
         this.readModelQueries = readModelQueries;
         this.organisationPartyQueries = organisationPartyQueries;
-        this.partnerRequestRepository = partnerRequestRepository;
+        this.partnerAdmissionApplicationRepository = partnerAdmissionApplicationRepository;
     }
 
     /** The key of a text that says why the signed-in organisation cannot add a partner to this brand. */
     Optional<String> refusal(OrganisationId brand) {
         Map<String, String> askers =
-                unitOfWork.inControlDatabase(() -> partnerRequestRepository.ofBrand(brand)).stream()
-                        .collect(Collectors.toMap(PartnerRequest::partnerId, PartnerRequest::askedBy));
+                unitOfWork.inControlDatabase(() -> partnerAdmissionApplicationRepository.ofBrand(brand)).stream()
+                        .collect(Collectors.toMap(
+                                PartnerAdmissionApplication::partnerId, PartnerAdmissionApplication::askedBy));
         return askers.size() < PARTNERS_OF_DISTRIBUTOR_MAX
                 ? Optional.empty()
                 : refusal(brand.value(), unitOfWork.user().organisationId(), askers, formerPartners(brand));

@@ -3,8 +3,8 @@ package com.jitrace.app.governance;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.partner.PartnerVisibilityGrant;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
-import com.jitrace.app.organisation.partner.VisiblePartner;
 import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -43,7 +43,8 @@ public class PartnerVisibilityService {
             }
             partnershipRepository.deleteVisiblePartners(partyId);
             for (String other : others) {
-                partnershipRepository.insert(new VisiblePartner(new VisiblePartner.Id(partyId, other), clock.millis()));
+                partnershipRepository.insert(
+                        new PartnerVisibilityGrant(new PartnerVisibilityGrant.Id(partyId, other), clock.millis()));
             }
             return true;
         });

@@ -68,13 +68,14 @@ class ProposalExecution {
 
     /** Called afterwards: closes the application and invites the brand's first administrator. */
     Optional<String> after(GovernanceProposal proposal, SignedInUser operator) {
-        brandApplicationWorkflow.move(proposal, BrandApplication.State.ADMITTED, PartnerRequest.State.ADMITTED);
+        brandApplicationWorkflow.move(
+                proposal, BrandApplication.State.ADMITTED, PartnerAdmissionApplication.State.ADMITTED);
         return invite(proposal, operator);
     }
 
     /** The proposal was declined or has expired; its application can be proposed again. */
     void undone(GovernanceProposal proposal) {
-        brandApplicationWorkflow.move(proposal, BrandApplication.State.OPEN, PartnerRequest.State.OPEN);
+        brandApplicationWorkflow.move(proposal, BrandApplication.State.OPEN, PartnerAdmissionApplication.State.OPEN);
     }
 
     /** Creates a link for a brand's first administrator; empty when there is no sign-in name or it has an account already. */

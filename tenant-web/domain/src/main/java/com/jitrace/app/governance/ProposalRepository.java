@@ -91,11 +91,11 @@ class ProposalRepository {
         session.persist(proposal);
     }
 
-    Optional<SentProposal> findSentProposal(String id) {
-        return Optional.ofNullable(session.find(SentProposal.class, id));
+    Optional<SentGovernanceProposalMarker> findSentProposal(String id) {
+        return Optional.ofNullable(session.find(SentGovernanceProposalMarker.class, id));
     }
 
-    void insert(SentProposal sentProposal) {
+    void insert(SentGovernanceProposalMarker sentProposal) {
         session.persist(sentProposal);
     }
 

@@ -84,7 +84,7 @@ class ProposalSender {
     private long intoOutbox(GovernanceProposal proposal, SignedProposalStatements ballot, SignedInUser who) {
         try {
             return unitOfWork.inDatabaseOf(proposal.home(), () -> {
-                Optional<SentProposal> known = proposalRepository.findSentProposal(proposal.id());
+                Optional<SentGovernanceProposalMarker> known = proposalRepository.findSentProposal(proposal.id());
                 if (known.isPresent()) {
                     return known.get().outboxId();
                 }
@@ -94,14 +94,14 @@ class ProposalSender {
                         proposal.kind().name().toLowerCase(Locale.ROOT),
                         who,
                         ballot.signed());
-                proposalRepository.insert(new SentProposal(proposal.id(), row));
+                proposalRepository.insert(new SentGovernanceProposalMarker(proposal.id(), row));
                 proposalRepository.flush();
                 return row;
             });
         } catch (RuntimeException raced) {
             return unitOfWork
                     .inDatabaseOf(proposal.home(), () -> proposalRepository.findSentProposal(proposal.id()))
-                    .map(SentProposal::outboxId)
+                    .map(SentGovernanceProposalMarker::outboxId)
                     .orElseThrow(() -> raced);
         }
     }

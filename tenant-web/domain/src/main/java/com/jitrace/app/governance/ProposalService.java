@@ -61,7 +61,7 @@ public class ProposalService {
     private final ProposalSender proposalSender;
     private final ProposalCloser proposalCloser;
     private final BrandApplicationRepository brandApplicationRepository;
-    private final OperatorProposalValidator operatorProposalValidator;
+    private final OperatorPartyProposalValidator operatorPartyProposalValidator;
     private final ProposalRepository proposalRepository;
 
     @Inject
@@ -72,7 +72,7 @@ public class ProposalService {
             ProposalSender proposalSender,
             ProposalCloser proposalCloser,
             BrandApplicationRepository brandApplicationRepository,
-            OperatorProposalValidator operatorProposalValidator,
+            OperatorPartyProposalValidator operatorPartyProposalValidator,
             ProposalRepository proposalRepository) {
         this.unitOfWork = unitOfWork;
         this.reader = reader;
@@ -80,7 +80,7 @@ public class ProposalService {
         this.proposalSender = proposalSender;
         this.proposalCloser = proposalCloser;
         this.brandApplicationRepository = brandApplicationRepository;
-        this.operatorProposalValidator = operatorProposalValidator;
+        this.operatorPartyProposalValidator = operatorPartyProposalValidator;
         this.proposalRepository = proposalRepository;
     }
 
@@ -103,7 +103,7 @@ public class ProposalService {
 
     /** Whether the operators' own party is on its way to the chain, or waits for signatures. */
     boolean foundingStands(OrganisationId home) {
-        return unitOfWork.inControlDatabase(() -> operatorProposalValidator.stands(home));
+        return unitOfWork.inControlDatabase(() -> operatorPartyProposalValidator.stands(home));
     }
 
     List<OrganisationId> abandonedBrands() {

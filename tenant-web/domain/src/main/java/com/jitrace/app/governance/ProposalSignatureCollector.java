@@ -19,7 +19,7 @@ class ProposalSignatureCollector {
     private final OperatorKeys keys;
     private final AccountService accountService;
     private final ProposalReader reader;
-    private final OperatorProposalValidator operatorProposalValidator;
+    private final OperatorPartyProposalValidator operatorPartyProposalValidator;
     private final ProposalRepository proposalRepository;
 
     @Inject
@@ -28,13 +28,13 @@ class ProposalSignatureCollector {
             OperatorKeys keys,
             AccountService accountService,
             ProposalReader reader,
-            OperatorProposalValidator operatorProposalValidator,
+            OperatorPartyProposalValidator operatorPartyProposalValidator,
             ProposalRepository proposalRepository) {
         this.unitOfWork = unitOfWork;
         this.keys = keys;
         this.accountService = accountService;
         this.reader = reader;
-        this.operatorProposalValidator = operatorProposalValidator;
+        this.operatorPartyProposalValidator = operatorPartyProposalValidator;
         this.proposalRepository = proposalRepository;
     }
 
@@ -105,7 +105,7 @@ class ProposalSignatureCollector {
                 return Optional.of("proposals.wrong-signature");
             }
             boolean enough = ballot.with(operator, offered).enough();
-            if (enough && !operatorProposalValidator.lets(proposal)) {
+            if (enough && !operatorPartyProposalValidator.lets(proposal)) {
                 return Optional.of("proposals.operator-first");
             }
             proposalRepository.insert(new ProposalSignature(

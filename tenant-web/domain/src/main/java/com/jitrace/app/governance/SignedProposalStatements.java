@@ -2,7 +2,7 @@ package com.jitrace.app.governance;
 
 import com.jitrace.chain.entry.GovernanceStatement;
 import com.jitrace.chain.entry.OperatorApproval;
-import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.GovernanceOperatorSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param signatures by operator, one for each statement in their order
  */
 record SignedProposalStatements(
-        OperatorSet operators,
+        GovernanceOperatorSet operators,
         String chainId,
         List<GovernanceStatement> statements,
         Map<String, List<String>> signatures) {

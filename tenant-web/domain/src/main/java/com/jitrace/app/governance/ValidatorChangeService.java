@@ -7,7 +7,7 @@ import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.ValidatorChangeStatement;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.NetworkState;
+import com.jitrace.chain.gateway.ChainNetworkStatus;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -46,7 +46,7 @@ public class ValidatorChangeService {
             return new ProposalService.NotTaken("network.no-key");
         }
         String name = key.get().name();
-        NetworkState network = chain.network();
+        ChainNetworkStatus network = chain.network();
         if (network.validators().stream().anyMatch(known -> known.name().equals(name))) {
             return new ProposalService.NotTaken("network.known-name");
         }
@@ -57,10 +57,10 @@ public class ValidatorChangeService {
     }
 
     /** Whether the node of this name has caught up. Behind a balancer the operator may be on that node itself. */
-    static boolean follows(NetworkState network, String name) {
+    static boolean follows(ChainNetworkStatus network, String name) {
         if (name.equals(network.self())) {
             return network.validators().stream()
-                    .filter(NetworkState.Validator::heard)
+                    .filter(ChainNetworkStatus.Validator::heard)
                     .flatMap(validator -> validator.height().stream())
                     .max(Long::compare)
                     .filter(newest -> network.height() >= newest - BLOCKS_BEHIND_MAX)
@@ -71,8 +71,8 @@ public class ValidatorChangeService {
     }
 
     public ProposalService.Outcome remove(String name) {
-        NetworkState network = chain.network();
-        Optional<NetworkState.Validator> leaving = network.validators().stream()
+        ChainNetworkStatus network = chain.network();
+        Optional<ChainNetworkStatus.Validator> leaving = network.validators().stream()
                 .filter(known -> known.name().equals(name))
                 .findFirst();
         if (leaving.isEmpty()) {
@@ -93,7 +93,7 @@ public class ValidatorChangeService {
 
     /** @param heard the validators that will be heard after the change, as far as this node knows */
     private ProposalService.Outcome propose(
-            NetworkState network, String about, Optional<String> add, Optional<String> remove, int heard) {
+            ChainNetworkStatus network, String about, Optional<String> add, Optional<String> remove, int heard) {
         int size = network.validators().size() + (add.isPresent() ? 1 : -1);
         if (heard < quorum(size)) {
             return new ProposalService.NotTaken("network.too-few");
@@ -114,9 +114,9 @@ public class ValidatorChangeService {
                 && proposal.state() == GovernanceProposal.State.OPEN;
     }
 
-    private static int heard(NetworkState network) {
+    private static int heard(ChainNetworkStatus network) {
         return (int) network.validators().stream()
-                .filter(NetworkState.Validator::heard)
+                .filter(ChainNetworkStatus.Validator::heard)
                 .count();
     }
 

@@ -8,8 +8,8 @@ import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.approval.ApprovalHandler;
-import com.jitrace.app.organisation.approval.ApprovalQuestion;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
+import com.jitrace.app.organisation.approval.ApprovalRequestContent;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.JobRequest;
@@ -89,7 +89,7 @@ public class DataExportService implements ApprovalHandler {
                 start(admin, CanonicalJson.EMPTY.with("codes", 0));
                 return Asking.STARTED;
             }
-            approvalService.ask(new ApprovalQuestion(KIND, admin.organisationName(), options));
+            approvalService.ask(new ApprovalRequestContent(KIND, admin.organisationName(), options));
             return Asking.NEEDS_APPROVAL;
         });
     }

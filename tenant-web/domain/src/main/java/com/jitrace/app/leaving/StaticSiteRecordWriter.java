@@ -64,7 +64,7 @@ class StaticSiteRecordWriter {
             if (proof.isPresent()) {
                 Verdict verdict = provable(found.verdict());
                 JsonObjectBuilder record = JsonFactory.object().add("answer", answer(verdict, proof));
-                StaticSiteWarning.of(verdict).ifPresent(warning -> record.add("warning", warning));
+                ExportedItemPageWarning.of(verdict).ifPresent(warning -> record.add("warning", warning));
                 Optional<Passport> passport = publicPassportService.pageOf(item).flatMap(this::passport);
                 if (passport.isPresent()) {
                     record.add("passport", layers(passport.get(), schemas));

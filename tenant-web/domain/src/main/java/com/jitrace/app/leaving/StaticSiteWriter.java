@@ -1,10 +1,10 @@
 package com.jitrace.app.leaving;
 
 import com.jitrace.app.consumer.checker.OfflineCheckerFiles;
-import com.jitrace.app.goods.code.CodeRevealService;
-import com.jitrace.app.goods.code.CodeRevealService.CodePurpose;
-import com.jitrace.app.goods.code.CodeRevealService.RevealedCodes;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.ItemCodeAccessService;
+import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
+import com.jitrace.app.goods.code.ItemCodeAccessService.RevealedCodes;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -37,7 +37,7 @@ class StaticSiteWriter {
 
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
-    private final CodeRevealService codeRevealService;
+    private final ItemCodeAccessService itemCodeAccessService;
     private final StaticSiteRecordWriter staticSiteRecordWriter;
     private final ChainGateway chain;
     private final DataExportQueries dataExportQueries;
@@ -46,13 +46,13 @@ class StaticSiteWriter {
     StaticSiteWriter(
             Databases databases,
             OrganisationDirectory organisationDirectory,
-            CodeRevealService codeRevealService,
+            ItemCodeAccessService itemCodeAccessService,
             StaticSiteRecordWriter staticSiteRecordWriter,
             ChainGateway chain,
             DataExportQueries dataExportQueries) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
-        this.codeRevealService = codeRevealService;
+        this.itemCodeAccessService = itemCodeAccessService;
         this.staticSiteRecordWriter = staticSiteRecordWriter;
         this.chain = chain;
         this.dataExportQueries = dataExportQueries;
@@ -61,8 +61,8 @@ class StaticSiteWriter {
     void write(OrganisationId brand, List<String> batches, ExportZip zip) throws IOException, InterruptedException {
         Set<PassportSchema> schemas = new HashSet<>();
         for (String ref : batches) {
-            int count = codeRevealService.findBatch(ref).orElseThrow().batchCount();
-            RevealedCodes codes = codeRevealService
+            int count = itemCodeAccessService.findBatch(ref).orElseThrow().batchCount();
+            RevealedCodes codes = itemCodeAccessService
                     .open(brand, CodePurpose.APPROVED_FILE, ref, count)
                     .orElseThrow();
             for (int index = 0; index < count; index++) {

@@ -91,7 +91,7 @@ public final class PdfDocument implements AutoCloseable {
     /** Begins the page as a framed certificate. */
     public void cover(String issuer, String title, String subject, Optional<PdfPhoto> photo) {
         drawn(() -> {
-            new PdfCover(pdf, pages, fonts, lines).draw(issuer, title, subject, photo);
+            new PdfFramedHeader(pdf, pages, fonts, lines).draw(issuer, title, subject, photo);
             return this;
         });
     }
@@ -176,7 +176,7 @@ public final class PdfDocument implements AutoCloseable {
     }
 
     /** Writes a list item with a mark that has the same meaning as its text. */
-    public void point(PdfSymbol mark, String words) {
+    public void point(PdfStatusIcon mark, String words) {
         drawn(() -> {
             pages.need(PdfTextStyle.BODY.leading());
             pages.mark(mark, PdfPageFlow.LEFT, PdfTextStyle.BODY);

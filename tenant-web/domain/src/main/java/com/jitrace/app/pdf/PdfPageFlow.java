@@ -130,7 +130,7 @@ final class PdfPageFlow {
     }
 
     /** Draws a symbol beside a line. It is marked as decoration, because the line says the same in words. */
-    void mark(PdfSymbol mark, float x, PdfTextStyle style) throws IOException {
+    void mark(PdfStatusIcon mark, float x, PdfTextStyle style) throws IOException {
         PDPageContentStream ink = ink();
         float base = y - style.leading() * BASE;
         float left = leftEdge(x, style.size());

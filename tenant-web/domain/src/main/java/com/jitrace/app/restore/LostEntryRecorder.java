@@ -13,7 +13,7 @@ import com.jitrace.chain.entry.OwnerSignedStatement;
 import com.jitrace.chain.entry.RecallOrLiftStatement;
 import com.jitrace.chain.entry.RecallScope;
 import com.jitrace.chain.entry.RecallStatement;
-import com.jitrace.chain.entry.RevokeStatement;
+import com.jitrace.chain.entry.RevokeAuthorisationStatement;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -68,7 +68,7 @@ class LostEntryRecorder {
                             .map(lost -> subject(lost))
                             .orElseGet(() -> partnershipRepository.partnerName(entry.author())),
                     entry.statement()
-                            .map(lost -> lost instanceof RevokeStatement revoke ? revoke.auth() : "")
+                            .map(lost -> lost instanceof RevokeAuthorisationStatement revoke ? revoke.auth() : "")
                             .orElse(""),
                     submission,
                     restore.adopted().isPresent() && !entry.lacksDataIn(gap)));
@@ -80,13 +80,13 @@ class LostEntryRecorder {
         if (lost instanceof RecallStatement recall && later.stream().noneMatch(entry -> entry.lifts(recall))) {
             return Optional.of(lostRecallRestorer.withText(recall));
         }
-        return Optional.of(lost).filter(RevokeStatement.class::isInstance);
+        return Optional.of(lost).filter(RevokeAuthorisationStatement.class::isInstance);
     }
 
     private String subject(Statement lost) {
         return switch (lost) {
             case RecallOrLiftStatement recalling -> lostRecallRestorer.subject(recalling.scope());
-            case RevokeStatement revoke ->
+            case RevokeAuthorisationStatement revoke ->
                 authorisationQueries
                         .holderOf(revoke.auth())
                         .map(partnershipRepository::partnerName)

@@ -30,7 +30,7 @@ public class RestoreFinisher {
     private final Clock clock;
     private final LaterBlockReplayer laterBlockReplayer;
     private final RestoreGapRepository restoreGapRepository;
-    private final RestoredLinkCloser restoredLinkCloser;
+    private final RestoredSessionAndLinkRevoker restoredSessionAndLinkRevoker;
     private final SuspendedAccessRepository suspendedAccessRepository;
     private final RestoreRepository restoreRepository;
     private final OrganisationRepository organisationRepository;
@@ -44,7 +44,7 @@ public class RestoreFinisher {
             Clock clock,
             LaterBlockReplayer laterBlockReplayer,
             RestoreGapRepository restoreGapRepository,
-            RestoredLinkCloser restoredLinkCloser,
+            RestoredSessionAndLinkRevoker restoredSessionAndLinkRevoker,
             SuspendedAccessRepository suspendedAccessRepository,
             RestoreRepository restoreRepository,
             OrganisationRepository organisationRepository) {
@@ -56,7 +56,7 @@ public class RestoreFinisher {
         this.restoreRecorder = restoreRecorder;
         this.clock = clock;
         this.restoreGapRepository = restoreGapRepository;
-        this.restoredLinkCloser = restoredLinkCloser;
+        this.restoredSessionAndLinkRevoker = restoredSessionAndLinkRevoker;
         this.suspendedAccessRepository = suspendedAccessRepository;
         this.restoreRepository = restoreRepository;
     }
@@ -114,7 +114,7 @@ public class RestoreFinisher {
         long now = clock.millis();
         databases.inControlTransaction(() -> {
             if (restoreRepository.lockPending()) {
-                restoredLinkCloser.inControlDatabase(organisation, now);
+                restoredSessionAndLinkRevoker.inControlDatabase(organisation, now);
                 suspended(restore)
                         .filter(SuspendedAccessKind::isInControlDatabase)
                         .forEach(kind -> suspendedAccessRepository.suspend(kind, organisation, administrators, now));
@@ -131,7 +131,7 @@ public class RestoreFinisher {
         long now = clock.millis();
         databases.inTransaction(organisation, () -> {
             if (restoreRecorder.record(organisation, restore, owners, gap)) {
-                restoredLinkCloser.inOwnDatabase(now);
+                restoredSessionAndLinkRevoker.inOwnDatabase(now);
 
                 suspended(restore)
                         .filter(kind -> !kind.isInControlDatabase())

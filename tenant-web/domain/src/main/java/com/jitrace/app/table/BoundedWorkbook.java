@@ -78,7 +78,7 @@ public final class BoundedWorkbook {
 
     private final BoundedUnzipStream unpacked = new BoundedUnzipStream(UNPACKED_BYTES_MAX);
     private final XmlNameCounter names = new XmlNameCounter();
-    private final SheetLayouts layouts;
+    private final WorkbookSheetMetadata layouts;
     private final WorkbookSharedStrings shared;
     private final int sharedMax;
     private int parts;
@@ -97,7 +97,7 @@ public final class BoundedWorkbook {
     private String cellType = "";
     private boolean cellHasFormula;
 
-    private BoundedWorkbook(int sharedMax, SheetLayouts layouts, WorkbookSharedStrings shared) {
+    private BoundedWorkbook(int sharedMax, WorkbookSheetMetadata layouts, WorkbookSharedStrings shared) {
         this.shared = shared;
         this.sharedMax = sharedMax;
         this.layouts = layouts;
@@ -110,9 +110,10 @@ public final class BoundedWorkbook {
      * @param layouts takes what the copy leaves out
      * @param shared takes the texts that cells share
      */
-    static ReadableWorkbook open(byte[] file, int sharedMax, SheetLayouts layouts, WorkbookSharedStrings shared)
+    static ReadableWorkbook open(
+            byte[] file, int sharedMax, WorkbookSheetMetadata layouts, WorkbookSharedStrings shared)
             throws IOException, XMLStreamException, UnreadableTableException {
-        ZipDirectory.requireSmall(file);
+        ZipDirectorySizeCheck.requireSmall(file);
         ByteArrayOutputStream copy = new ByteArrayOutputStream();
         BoundedWorkbook found = new BoundedWorkbook(sharedMax, layouts, shared);
         try (ZipFile from = ZipFile.builder()

@@ -30,13 +30,13 @@ public enum CellValueKind {
     /** False if a cell cannot be such a value, whatever is stored. */
     public boolean admits(String cell) {
         return switch (this) {
-            case CODE, NEW_IDENTIFIER, IDENTIFIER -> !IdentifierCells.isOtherValue(cell);
+            case CODE, NEW_IDENTIFIER, IDENTIFIER -> !IdentifierCellCleaner.isOtherValue(cell);
             case AMOUNT -> !NumberParser.converted(cell, "").isEmpty();
             case DAY -> cell.chars().anyMatch(Character::isDigit);
             case PLACE ->
                 cell.length() >= PLACE_CHARACTERS_MIN
                         && cell.chars().anyMatch(Character::isLetter)
-                        && RowStatus.of(cell) == RowStatus.UNCLEAR;
+                        && StatusColumnValue.of(cell) == StatusColumnValue.UNCLEAR;
             case TEXT, NAME, REFERENCE, STATUS -> true;
         };
     }

@@ -23,8 +23,8 @@ final class CsvReader {
 
     private CsvReader() {}
 
-    static SheetGrid read(byte[] bytes, ImportTableLimits kind) throws UnreadableTableException {
-        SheetGrid grid = new SheetGrid(kind, false);
+    static SpreadsheetTableLocator read(byte[] bytes, ImportTableLimits kind) throws UnreadableTableException {
+        SpreadsheetTableLocator grid = new SpreadsheetTableLocator(kind, false);
         Charset charset = TextEncoding.charsetOf(bytes, grid::note);
         try {
             String sample = sample(text(bytes, charset));
@@ -75,19 +75,20 @@ final class CsvReader {
     }
 
     private static int likeness(String sample, char separator, ImportTableLimits kind) {
-        SheetGrid grid = new SheetGrid(
+        SpreadsheetTableLocator grid = new SpreadsheetTableLocator(
                 new ImportTableLimits(
                         kind.bytesMax(), kind.rowsMax(), SAMPLE_CHARACTERS_MAX, kind.isColumn(), kind.isKey()),
                 false);
         try {
-            fill(grid, new StringReader(sample), separator, SheetGrid.HEAD_ROWS_MAX);
+            fill(grid, new StringReader(sample), separator, SpreadsheetTableLocator.HEAD_ROWS_MAX);
             return grid.likeness();
         } catch (UnreadableTableException further) {
             return grid.likeness(); // of the rows before the fault, which the whole reading reports
         }
     }
 
-    private static void fill(SheetGrid grid, Reader text, char separator, int rowsMax) throws UnreadableTableException {
+    private static void fill(SpreadsheetTableLocator grid, Reader text, char separator, int rowsMax)
+            throws UnreadableTableException {
         CSVFormat format = CSVFormat.RFC4180
                 .builder()
                 .setDelimiter(separator)
@@ -98,7 +99,7 @@ final class CsvReader {
         try (CSVParser parser = CSVParser.parse(counted, format)) {
             for (CSVRecord row : parser) {
                 counted.nextRow();
-                grid.add(++line, row.stream().map(CsvLine::unguarded).toList());
+                grid.add(++line, row.stream().map(CsvLineWriter::unguarded).toList());
                 if (grid.size() > rowsMax) {
                     return;
                 }

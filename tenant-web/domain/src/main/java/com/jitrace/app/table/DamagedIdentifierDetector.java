@@ -75,10 +75,10 @@ public final class DamagedIdentifierDetector {
         } else if (LAST_LINE.matcher(cell).matches()) {
             return Optional.of("table.no-identifier");
         } else if (hasRandomSigns) {
-            return Optional.of("table.no-identifier").filter(key -> IdentifierCells.isPlaceholder(cell));
-        } else if (IdentifierCells.isPlaceholder(cell) || IdentifierCells.isOtherValue(cell)) {
+            return Optional.of("table.no-identifier").filter(key -> IdentifierCellCleaner.isPlaceholder(cell));
+        } else if (IdentifierCellCleaner.isPlaceholder(cell) || IdentifierCellCleaner.isOtherValue(cell)) {
             return Optional.of("table.no-identifier");
-        } else if (IdentifierCells.isGuarded(cell)) {
+        } else if (IdentifierCellCleaner.isGuarded(cell)) {
             return Optional.of("table.apostrophe");
         } else if (isList(cell) || RANGE.matcher(cell).matches() || (dashMeansRange && isRange(PAIR.matcher(cell)))) {
             return Optional.of("table.several");

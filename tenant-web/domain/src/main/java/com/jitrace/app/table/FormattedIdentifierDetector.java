@@ -15,18 +15,19 @@ public final class FormattedIdentifierDetector {
 
     /** A GTIN or GLN is read in these forms, because its check digit confirms it. */
     public static boolean concern(ImportField field) {
-        return !field.headers().contains(ColumnHeader.GTIN) && !field.headers().contains(ColumnHeader.GLN);
+        return !field.headers().contains(ColumnHeaderDictionary.GTIN)
+                && !field.headers().contains(ColumnHeaderDictionary.GLN);
     }
 
     /** Some makers write their lots so, like 24.105 for a year and a day. Phones are grouped by habit. */
     public static Predicate<String> possibleBelow(String header) {
-        return (ColumnHeader.PHONE.test(header) ? CLEAR : POSSIBLE).asMatchPredicate();
+        return (ColumnHeaderDictionary.PHONE.test(header) ? CLEAR : POSSIBLE).asMatchPredicate();
     }
 
     /** The cells of this column that are hardly meant as they are written. Beside 2401.1, 2401.0 is meant so. */
     public static Predicate<String> likelyIn(String header, Stream<String> column) {
         return column.anyMatch(SUBDIVIDED.asMatchPredicate())
                 ? cell -> false
-                : (ColumnHeader.HEAT.test(header) ? POSSIBLE : CLEAR).asMatchPredicate();
+                : (ColumnHeaderDictionary.HEAT.test(header) ? POSSIBLE : CLEAR).asMatchPredicate();
     }
 }

@@ -20,7 +20,7 @@ public record ImportCorrections(ColumnChoices choices, List<Cell> cells) {
         for (Cell cell : cells) {
             int row = table.row(cell.line()) - 1;
             if (row >= 0 && cell.column() >= 0 && cell.column() < width) {
-                List<String> changed = new ArrayList<>(SheetGrid.sized(rows.get(row), width));
+                List<String> changed = new ArrayList<>(SpreadsheetTableLocator.sized(rows.get(row), width));
                 changed.set(
                         cell.column(),
                         cell.value().replaceAll("\\p{Cntrl}", " ").strip());

@@ -28,14 +28,15 @@ public record ImportField(
         Predicate<String> brokenCell) {
 
     /** Its label is the text {@code table.field.<id>}. */
-    public static ImportField of(String id, ColumnHeader... headers) {
+    public static ImportField of(String id, ColumnHeaderDictionary... headers) {
         return of(id, BilingualText.of("table.field." + id), List.of(headers)).exportedAs("table.field." + id);
     }
 
-    /** It has the kind of its first {@link ColumnHeader}. */
+    /** It has the kind of its first {@link ColumnHeaderDictionary}. */
     public static ImportField of(String id, BilingualText label, List<Predicate<String>> headers) {
         CellValueKind kind = headers.stream()
-                .flatMap(one -> one instanceof ColumnHeader header ? Stream.of(header.kind()) : Stream.empty())
+                .flatMap(
+                        one -> one instanceof ColumnHeaderDictionary header ? Stream.of(header.kind()) : Stream.empty())
                 .findFirst()
                 .orElse(CellValueKind.TEXT);
         return new ImportField(id, label, kind, headers, Set.of(), false, Optional.empty(), ImportTable::isError);

@@ -150,7 +150,7 @@ public record ImportTable(
                     notes.add(new LocalisableMessage(cells.get(1), cells.subList(2, cells.size())));
                 } else if (!text.startsWith("\n", (int) line.getCharacterPosition())
                         && !text.startsWith("\r", (int) line.getCharacterPosition())) {
-                    rows.add(SheetGrid.compact(cells, rows));
+                    rows.add(SpreadsheetTableLocator.compact(cells, rows));
                     lines.add((int) line.getRecordNumber());
                 }
             }

@@ -34,10 +34,10 @@ public record ImportTableLimits(
         if (bytes.length > bytesMax) {
             throw tooLarge();
         }
-        return DocumentHeaderFiller.repeat(grid(bytes).table());
+        return ErpDocumentRowFiller.repeat(grid(bytes).table());
     }
 
-    private SheetGrid grid(byte[] bytes) throws UnreadableTableException {
+    private SpreadsheetTableLocator grid(byte[] bytes) throws UnreadableTableException {
         if (XlsWorkbookReader.looksLike(bytes)) {
             return XlsWorkbookReader.read(bytes, this);
         }

@@ -92,7 +92,7 @@ public final class MappedTable {
     }
 
     private Optional<Integer> find(ImportField field) {
-        Predicate<String> ranksLast = ColumnHeader::ranksLast;
+        Predicate<String> ranksLast = ColumnHeaderDictionary::ranksLast;
         return findFilled(field, ranksLast.negate(), true)
                 .or(() -> findFilled(field, ranksLast, field.isRequired()))
                 .or(() -> findUntypical(field));
@@ -143,15 +143,17 @@ public final class MappedTable {
             readers.put(
                     column,
                     choices.has(column, ColumnChoices.Answer.ACCEPT)
-                            ? IdentifierCells.readerAsWritten(table.cells(column))
-                            : IdentifierCells.reader(table.cells(column), kindOf(field)));
+                            ? IdentifierCellCleaner.readerAsWritten(table.cells(column))
+                            : IdentifierCellCleaner.reader(table.cells(column), kindOf(field)));
         }
     }
 
     /** A pack's or a part's own column of serials or lots is known only by its header. */
     public CellValueKind kindOf(ImportField field) {
         return field.kind() == CellValueKind.TEXT
-                        && ColumnHeader.SERIAL.or(ColumnHeader.LOT).test(header(field.id()))
+                        && ColumnHeaderDictionary.SERIAL
+                                .or(ColumnHeaderDictionary.LOT)
+                                .test(header(field.id()))
                 ? CellValueKind.REFERENCE
                 : field.kind();
     }

@@ -24,7 +24,7 @@ public final class MeasurementUnitsRow {
         boolean hasUnit = false;
         for (int column = 0; column < header.size(); column++) {
             String cell = ImportTable.cell(table.rows().getFirst(), column);
-            if (NonDataRowDetector.isFiller(cell) || ColumnHeader.MEASURE.test(cell)) {
+            if (NonDataRowDetector.isFiller(cell) || ColumnHeaderDictionary.MEASURE.test(cell)) {
                 continue;
             }
             Matcher unit = UNIT.matcher(cell);
@@ -50,7 +50,7 @@ public final class MeasurementUnitsRow {
 
     /** A word below a known header, such as that of serials, is a value. */
     private static boolean isMeasured(ImportTable table, int column) {
-        return !ColumnHeader.isKnown(table.header().get(column))
+        return !ColumnHeaderDictionary.isKnown(table.header().get(column))
                 && table.cells(column)
                         .anyMatch(cell -> !NumberParser.meanings(cell, "").isEmpty());
     }

@@ -44,9 +44,9 @@ public enum SpreadsheetOutputFormat {
     }
 
     private static void csv(Writer out, List<String> header, Iterator<? extends List<?>> rows) throws IOException {
-        out.write(BYTE_ORDER_MARK + CsvLine.of(header));
+        out.write(BYTE_ORDER_MARK + CsvLineWriter.of(header));
         while (rows.hasNext()) {
-            out.write(CsvLine.withNumbers(
+            out.write(CsvLineWriter.withNumbers(
                     rows.next().stream().map(Object::toString).toList()));
         }
         out.flush();

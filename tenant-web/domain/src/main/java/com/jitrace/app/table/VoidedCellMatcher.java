@@ -48,17 +48,17 @@ public final class VoidedCellMatcher implements Predicate<String> {
     public VoidedCellMatcher(ImportTable table, int column, Set<VoidedRowMark> marks, LocalDate today) {
         this.marks = marks;
         String header = table.header().get(column);
-        CellValueKind kind = ColumnHeader.kindOf(header);
+        CellValueKind kind = ColumnHeaderDictionary.kindOf(header);
         if (kind == CellValueKind.TEXT || kind == CellValueKind.STATUS) {
             tests.add(this::hasWord);
         }
         if (marks.contains(VoidedRowMark.UNKNOWN_STATUS) && kind == CellValueKind.STATUS) {
-            Function<String, RowStatus> statuses = RowStatus.below(header);
-            tests.add(cell -> statuses.apply(cell) != RowStatus.GOOD);
+            Function<String, StatusColumnValue> statuses = StatusColumnValue.below(header);
+            tests.add(cell -> statuses.apply(cell) != StatusColumnValue.GOOD);
         }
         addFlags(SpellingNormaliser.fold(header), today);
         if (marks.contains(VoidedRowMark.OVERDUE)
-                && (ColumnHeader.EXPIRES.test(header)
+                && (ColumnHeaderDictionary.EXPIRES.test(header)
                         || LAST_DAY.matcher(SpellingNormaliser.fold(header)).matches())) {
             tests.add(cell -> isBefore(START_OF_SPAN.matcher(cell).replaceFirst(""), today));
         }
@@ -71,14 +71,15 @@ public final class VoidedCellMatcher implements Predicate<String> {
 
     private static boolean isOtherAmount(String header) {
         String bare = UNIT.matcher(header).replaceFirst("");
-        return ColumnHeader.kindOf(bare) == CellValueKind.AMOUNT
+        return ColumnHeaderDictionary.kindOf(bare) == CellValueKind.AMOUNT
                 || OTHER_QUANTITY.matcher(SpellingNormaliser.fold(bare)).matches();
     }
 
     private void addFlags(String header, LocalDate today) {
         if (marks.stream().anyMatch(mark -> mark != VoidedRowMark.EXPIRED && mark.isFlag(header))) {
             boolean namesPerson = header.endsWith("by") || header.endsWith("人");
-            Predicate<String> isNothing = namesPerson ? IdentifierCells::isPlaceholder : NOTHING.asMatchPredicate();
+            Predicate<String> isNothing =
+                    namesPerson ? IdentifierCellCleaner::isPlaceholder : NOTHING.asMatchPredicate();
             tests.add(cell -> isYes(cell) || !(isNothing.test(cell) || isInFuture(cell, today)));
         } else if (marks.contains(VoidedRowMark.USED)
                 && USES_LEFT.matcher(header).matches()) {
@@ -94,8 +95,8 @@ public final class VoidedCellMatcher implements Predicate<String> {
     }
 
     private void addAmounts(ImportTable table, int column) {
-        boolean isQuantity = ColumnHeader.QUANTITY
-                .or(ColumnHeader.MOVED_QUANTITY)
+        boolean isQuantity = ColumnHeaderDictionary.QUANTITY
+                .or(ColumnHeaderDictionary.MOVED_QUANTITY)
                 .test(table.header().get(column));
         if (marks.contains(VoidedRowMark.NEGATIVE)) {
             tests.add(cell -> NumberParser.isNegative(cell)

@@ -25,21 +25,21 @@ final class WorkbookSheets {
 
     private final ImportTableLimits kind;
     private final List<String> row = new ArrayList<>();
-    private SheetGrid grid;
+    private SpreadsheetTableLocator grid;
     private MergedCells merged = new MergedCells(List.of());
-    private @Nullable SheetGrid best;
+    private @Nullable SpreadsheetTableLocator best;
     private Optional<UnreadableTableException> beyondLimit = Optional.empty();
     private int bytesLeft = XlsxWorkbookReader.TABLE_BYTES_MAX;
     private int hiddenRows;
 
     WorkbookSheets(ImportTableLimits kind) {
         this.kind = kind;
-        this.grid = new SheetGrid(kind, true);
+        this.grid = new SpreadsheetTableLocator(kind, true);
     }
 
     /** @param name present if the workbook has several */
     void add(Optional<String> name, MergedCells mergedCells, SheetRows rows) throws IOException {
-        grid = new SheetGrid(kind, true);
+        grid = new SpreadsheetTableLocator(kind, true);
         merged = mergedCells;
         hiddenRows = 0;
         row.clear();
@@ -84,7 +84,7 @@ final class WorkbookSheets {
         row.clear();
     }
 
-    SheetGrid best() throws UnreadableTableException {
+    SpreadsheetTableLocator best() throws UnreadableTableException {
         if (best == null || beyondLimit.isPresent()) {
             throw beyondLimit.orElseGet(() -> new UnreadableTableException("table.empty"));
         }

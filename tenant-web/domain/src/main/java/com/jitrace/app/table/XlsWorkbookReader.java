@@ -71,7 +71,7 @@ final class XlsWorkbookReader {
         return FileMagic.valueOf(bytes) == FileMagic.OLE2;
     }
 
-    static SheetGrid read(byte[] bytes, ImportTableLimits kind) throws UnreadableTableException {
+    static SpreadsheetTableLocator read(byte[] bytes, ImportTableLimits kind) throws UnreadableTableException {
         try (POIFSFileSystem file = new POIFSFileSystem(new ByteArrayInputStream(bytes))) {
             // a text document, or a newer workbook with a password
             if (!file.getRoot().hasEntryCaseInsensitive("Workbook")) {
@@ -171,7 +171,8 @@ final class XlsWorkbookReader {
         return layout;
     }
 
-    private SheetGrid best(RecordFactoryInputStream records) throws IOException, UnreadableTableException {
+    private SpreadsheetTableLocator best(RecordFactoryInputStream records)
+            throws IOException, UnreadableTableException {
         begin(records);
         for (Record record = next(records); record != null; record = next(records)) {
             if (record instanceof SSTRecord texts) {

@@ -27,13 +27,16 @@ public final class XlsxWorkbookReader {
     private static final Pattern ESCAPE = Pattern.compile("_x([0-9A-Fa-f]{4})_");
 
     private final ReadableWorkbook workbook;
-    private final SheetLayouts layouts;
+    private final WorkbookSheetMetadata layouts;
     private final WorkbookSharedStrings shared;
     private final WorkbookSheets sheets;
     private final Map<Integer, CellFormat> formats = new HashMap<>();
 
     private XlsxWorkbookReader(
-            ReadableWorkbook workbook, SheetLayouts layouts, WorkbookSharedStrings shared, ImportTableLimits kind) {
+            ReadableWorkbook workbook,
+            WorkbookSheetMetadata layouts,
+            WorkbookSharedStrings shared,
+            ImportTableLimits kind) {
         this.shared = shared;
         this.layouts = layouts;
         this.workbook = workbook;
@@ -46,8 +49,8 @@ public final class XlsxWorkbookReader {
     }
 
     /** The first of the sheets that look most like a table of this kind. */
-    static SheetGrid read(byte[] bytes, ImportTableLimits kind) throws UnreadableTableException {
-        SheetLayouts layouts = new SheetLayouts();
+    static SpreadsheetTableLocator read(byte[] bytes, ImportTableLimits kind) throws UnreadableTableException {
+        WorkbookSheetMetadata layouts = new WorkbookSheetMetadata();
         WorkbookSharedStrings shared = new WorkbookSharedStrings();
         try (ReadableWorkbook workbook = BoundedWorkbook.open(
                 bytes,
@@ -61,7 +64,7 @@ public final class XlsxWorkbookReader {
         }
     }
 
-    private SheetGrid best() throws IOException, UnreadableTableException {
+    private SpreadsheetTableLocator best() throws IOException, UnreadableTableException {
         List<Sheet> visible = workbook.getSheets()
                 .filter(sheet -> sheet.getVisibility() == SheetVisibility.VISIBLE)
                 .limit(WorkbookSheets.SHEETS_MAX)

@@ -112,13 +112,13 @@ class FaultyPacksTest {
                     (calls, item) -> assertThat(calls.labelVintage(item)).isEmpty()),
             Map.entry("requiresQrCode", PackCaller::requiresQrCode));
 
-    private final PackRunner runner = new PackRunner(Clock.systemUTC());
+    private final IndustryPackRunner industryPackRunner = new IndustryPackRunner(Clock.systemUTC());
     private final Semaphore end = new Semaphore(0);
 
     @AfterEach
     void endTheLoops() {
         end.release(Short.MAX_VALUE);
-        runner.close();
+        industryPackRunner.close();
     }
 
     static Stream<String> methods() {
@@ -143,18 +143,18 @@ class FaultyPacksTest {
         return List.of();
     }
 
-    private PackRunner.PackFault provoke(String method, Duration limit, Supplier<?> fault) {
+    private IndustryPackRunner.PackFault provoke(String method, Duration limit, Supplier<?> fault) {
         BiConsumer<PackCaller, PackItemView> call = CALLS.get(method);
         if (method.equals("template")) {
             return provokeByTemplate(limit, fault);
         }
         boolean atStart = call == null && !method.equals("passport");
         InstalledPackRegistry installedPackRegistry =
-                new InstalledPackRegistry(List.of(pack(method, fault)), runner, atStart ? limit : LONG);
+                new InstalledPackRegistry(List.of(pack(method, fault)), industryPackRunner, atStart ? limit : LONG);
         if (atStart) {
             assertThat(installedPackRegistry.all()).isEmpty();
         } else if (call == null) {
-            assertThat(new DeclaredPassportCache(
+            assertThat(new PackPassportDefinitionCache(
                                     installedPackRegistry,
                                     TestApplication.running().the(EnabledPackCache.class),
                                     limit)
@@ -163,16 +163,16 @@ class FaultyPacksTest {
         } else {
             call.accept(new PackCaller(installedPackRegistry, limit), item(installedPackRegistry));
         }
-        assertThat(runner.faults()).hasSize(1);
-        return runner.faults().getFirst();
+        assertThat(industryPackRunner.faults()).hasSize(1);
+        return industryPackRunner.faults().getFirst();
     }
 
-    private PackRunner.PackFault provokeByTemplate(Duration limit, Supplier<?> fault) {
+    private IndustryPackRunner.PackFault provokeByTemplate(Duration limit, Supplier<?> fault) {
         InstalledPackRegistry installedPackRegistry =
-                new InstalledPackRegistry(List.of(pack("template", fault)), runner, LONG);
+                new InstalledPackRegistry(List.of(pack("template", fault)), industryPackRunner, LONG);
         assertThat(installedPackRegistry.template("tea", limit)).isEmpty();
-        assertThat(runner.faults()).hasSize(1);
-        return runner.faults().getFirst();
+        assertThat(industryPackRunner.faults()).hasSize(1);
+        return industryPackRunner.faults().getFirst();
     }
 
     @ParameterizedTest
@@ -212,7 +212,7 @@ class FaultyPacksTest {
                     begun.incrementAndGet();
                     return hang();
                 })),
-                runner,
+                industryPackRunner,
                 LONG);
         new PackCaller(installedPackRegistry, SHORT).verdictReasons(item(installedPackRegistry));
         PackCaller patient = new PackCaller(installedPackRegistry, LONG);
@@ -220,7 +220,7 @@ class FaultyPacksTest {
         assertThat(patient.verdictReasons(item(installedPackRegistry))).hasSize(1);
         assertThat(patient.checkStep(item(installedPackRegistry), STEP)).isEmpty();
         assertThat(begun.get()).isLessThan(2);
-        assertThat(runner.faults()).singleElement().matches(fault -> fault.hanging() && fault.count() == 2);
+        assertThat(industryPackRunner.faults()).singleElement().matches(fault -> fault.hanging() && fault.count() == 2);
     }
 
     @Test
@@ -233,17 +233,17 @@ class FaultyPacksTest {
                                 .in(new Unit("MTR", "m")),
                         ProductAttribute.optional("shaded", "Shaded", new ValueType.YesNo())));
         new PackFieldLabelStore(
-                        new InstalledPackRegistry(List.of(tea), runner, LONG),
+                        new InstalledPackRegistry(List.of(tea), industryPackRunner, LONG),
                         databases,
                         TestApplication.running().the(PackFieldLabelRepository.class))
                 .start((name, work) -> {});
 
         PackFieldLabelStore packFieldLabelStore = new PackFieldLabelStore(
-                new InstalledPackRegistry(List.of(), runner, LONG),
+                new InstalledPackRegistry(List.of(), industryPackRunner, LONG),
                 databases,
                 TestApplication.running().the(PackFieldLabelRepository.class));
         assertThat(packFieldLabelStore.of(
-                        new BrandPacks(List.of(), List.of(), OwnRules.NONE),
+                        new BrandPacks(List.of(), List.of(), BrandOwnRulePack.NONE),
                         Map.of("tea.height", "800", "tea.shaded", "yes"),
                         Language.CHINESE))
                 .containsExactly(new LabelledValue("Height", "800\u00a0m"), new LabelledValue("Shaded", "是"));

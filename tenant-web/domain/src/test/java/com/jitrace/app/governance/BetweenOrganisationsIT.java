@@ -20,7 +20,7 @@ import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.CountedPartsStatement;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -78,7 +78,7 @@ class BetweenOrganisationsIT {
                 .authorise(
                         WINE.shop().party(WINE.brand()),
                         new AuthorisationService.Scope(
-                                Set.of(AuthorisedAct.PACK),
+                                Set.of(AuthorisableAct.PACK),
                                 Set.of(WINE.product()),
                                 Set.of("*"),
                                 now,

@@ -49,7 +49,7 @@ class BrandApplicationServiceTest {
         assertThat(List.of(apply(partner), apply("Wanted Trader"), apply("Wanted Trader")))
                 .hasOnlyElementsOfType(BrandApplicationService.Applied.class);
         assertThat(apply(BRAND.name())).isEqualTo(new BrandApplicationService.NotApplied(List.of("apply.name-taken")));
-        assertThat(APPLICATION.the(PartnerRequestCreator.class).againstName(BRAND.id(), "Wanted Trader"))
+        assertThat(APPLICATION.the(PartnerAdmissionRequestCreator.class).againstName(BRAND.id(), "Wanted Trader"))
                 .isEmpty();
 
         admit(partner);

@@ -3,10 +3,10 @@ package com.jitrace.app.governance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.jitrace.chain.entry.CodeLicenceStatement;
 import com.jitrace.chain.entry.GovernanceStatement;
-import com.jitrace.chain.entry.LicenceStatement;
 import com.jitrace.chain.entry.OperatorApproval;
-import com.jitrace.chain.signing.OperatorSet;
+import com.jitrace.chain.signing.GovernanceOperatorSet;
 import com.jitrace.chain.signing.PublicKey;
 import com.jitrace.chain.signing.SecretKey;
 import java.util.List;
@@ -76,17 +76,17 @@ class SignedProposalStatementsTest {
         return new SignedProposalStatements(operators(threshold, operators), CHAIN, statements, Map.of());
     }
 
-    private static OperatorSet operators(int threshold, int count) {
+    private static GovernanceOperatorSet operators(int threshold, int count) {
         Map<String, PublicKey> keys = new TreeMap<>();
         for (int i = 1; i <= count; i++) {
             keys.put("op" + i, key(i).publicKey());
         }
-        return new OperatorSet(keys, threshold);
+        return new GovernanceOperatorSet(keys, threshold);
     }
 
     private static List<String> signatures(int operator, List<GovernanceStatement> over) {
         return over.stream()
-                .map(bare -> OperatorSet.sign(bare, CHAIN, "op" + operator, key(operator))
+                .map(bare -> GovernanceOperatorSet.sign(bare, CHAIN, "op" + operator, key(operator))
                         .approvals()
                         .get(0)
                         .sig())
@@ -100,6 +100,6 @@ class SignedProposalStatementsTest {
     }
 
     private static GovernanceStatement licence(long codes) {
-        return new LicenceStatement(List.of(), "a".repeat(32), "b".repeat(32), codes, 9);
+        return new CodeLicenceStatement(List.of(), "a".repeat(32), "b".repeat(32), codes, 9);
     }
 }

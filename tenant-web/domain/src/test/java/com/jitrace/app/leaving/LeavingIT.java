@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportDescription;
+import com.jitrace.app.consumer.report.ProblemReportKind;
 import com.jitrace.app.consumer.report.ProblemReportService;
-import com.jitrace.app.consumer.report.ReportDescription;
-import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportedVerdict;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.consumer.verification.VerdictState;
@@ -25,7 +25,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.job.JobService;
-import com.jitrace.app.organisation.notification.Notifications;
+import com.jitrace.app.organisation.notification.UserNotificationReader;
 import com.jitrace.app.organisation.schema.TableCatalogue;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -156,7 +156,7 @@ class LeavingIT {
                         Role.BRAND_ADMIN,
                         () -> organisationClosureService.announce(brand.name().toLowerCase(Locale.ROOT))))
                 .isTrue();
-        assertThat(brand.as(Role.BRAND_USER, APPLICATION.the(Notifications.class)::unseen))
+        assertThat(brand.as(Role.BRAND_USER, APPLICATION.the(UserNotificationReader.class)::unseen))
                 .hasSize(1);
         pass(OrganisationClosureService.NOTICE.minusHours(1));
         assertThat(accountService.signIn(login, PASSWORD)).isInstanceOf(AccountService.Welcome.class);
@@ -238,7 +238,7 @@ class LeavingIT {
                         .the(ProblemReportService.class)
                         .report(
                                 subject,
-                                new ReportDescription(ReportKind.DIFFERS, "torn seal", "", "", ""),
+                                new ProblemReportDescription(ProblemReportKind.DIFFERS, "torn seal", "", "", ""),
                                 List.of(),
                                 new ReportedVerdict("en", "{}", new byte[0])))
                 .token();

@@ -33,14 +33,14 @@ import com.jitrace.app.organisation.signon.IdentityProviderException;
 import com.jitrace.app.organisation.signon.IdentityProviderKind;
 import com.jitrace.app.organisation.signon.SignOnService;
 import com.jitrace.app.organisation.signon.SignOnSettingsService;
-import com.jitrace.app.organisation.tenancy.OrganisationActivity;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.passport.grant.PassportGrantService;
+import com.jitrace.app.organisation.tenancy.UnfinishedWorkTracker;
+import com.jitrace.app.passport.grant.PassportAccessKeyService;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestPeople;
 import com.jitrace.app.testing.TestReceiver;
 import com.jitrace.app.text.MinuteFormat;
-import com.jitrace.launcher.backup.BackupAccessFile;
+import com.jitrace.launcher.backup.CurrentSignInRightsFile;
 import com.jitrace.launcher.database.InstalledDatabaseState;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -109,7 +109,7 @@ class AccessAfterRestoreIT extends RestoreFixture {
     @Test
     void connectionsWaitAndThoseThatWereOffStayOff() throws Exception {
         WebhookService webhookService = APPLICATION.the(WebhookService.class);
-        PassportGrantService passportGrantService = APPLICATION.the(PassportGrantService.class);
+        PassportAccessKeyService passportAccessKeyService = APPLICATION.the(PassportAccessKeyService.class);
         IntegrationRouteControlService integrationRouteControlService =
                 APPLICATION.the(IntegrationRouteControlService.class);
         SignOnService signOnService = APPLICATION.the(SignOnService.class);
@@ -117,7 +117,7 @@ class AccessAfterRestoreIT extends RestoreFixture {
             WebhookForm form = new WebhookForm("ERP", receiver.url(), List.of(InstallationRestoredEvent.TYPE));
             asAdmin(() -> webhookService.add(form));
             asAdmin(() -> webhookService.switchOff(((WebhookService.Added) webhookService.add(form)).id()));
-            asAdmin(() -> passportGrantService.grant("Customs", "AUTHORITY", "", 9));
+            asAdmin(() -> passportAccessKeyService.grant("Customs", "AUTHORITY", "", 9));
             assertThat(asAdmin(() -> APPLICATION
                             .the(IntegrationRouteService.class)
                             .save("", new IntegrationRouteForm("Events", "epcis-in", "FOLDER", "", 5, Map.of()))))
@@ -138,7 +138,7 @@ class AccessAfterRestoreIT extends RestoreFixture {
 
             APPLICATION.sendWebhooks();
             assertThat(receiver.take()).isEmpty();
-            assertThat(asAdmin(() -> passportGrantService.list("", 0))).isEmpty();
+            assertThat(asAdmin(() -> passportAccessKeyService.list("", 0))).isEmpty();
             assertThat(asAdmin(integrationRouteControlService::all))
                     .singleElement()
                     .matches(route -> route.state().paused());
@@ -147,13 +147,13 @@ class AccessAfterRestoreIT extends RestoreFixture {
 
             asAdmin(restoreReviewService::confirmAll);
 
-            APPLICATION.clock().move(OrganisationActivity.LOOK_EACH);
+            APPLICATION.clock().move(UnfinishedWorkTracker.LOOK_EACH);
             APPLICATION.upkeep();
             APPLICATION.sendWebhooks();
             assertThat(receiver.take())
                     .singleElement()
                     .matches(call -> call.body().contains("\"backupAt\":" + backup.toEpochMilli()));
-            assertThat(asAdmin(() -> passportGrantService.list("", 0))).hasSize(1);
+            assertThat(asAdmin(() -> passportAccessKeyService.list("", 0))).hasSize(1);
             assertThat(asAdmin(integrationRouteControlService::all))
                     .noneMatch(route -> route.state().paused());
             assertThat(signOnService.begin(brand.id(), "attempt")).hasParameter("state");
@@ -245,7 +245,7 @@ class AccessAfterRestoreIT extends RestoreFixture {
     private List<String> restoreWithAccessFile(List<String> dump, Path folder) throws IOException, SQLException {
         List<String> warnings = new ArrayList<>();
         try (Connection control = APPLICATION.connectAsAdministrator()) {
-            BackupAccessFile file = BackupAccessFile.in(folder, control);
+            CurrentSignInRightsFile file = CurrentSignInRightsFile.in(folder, control);
             file.write(control, backup.plusSeconds(9));
             run(dump);
             assertThat(file.apply(control, backup.plusSeconds(10), warnings::add))

@@ -23,8 +23,8 @@ import com.jitrace.app.testing.TestChain;
 import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.text.Language;
-import com.jitrace.chain.cli.EntrySummary;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.cli.ChainEntryListing;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
@@ -33,7 +33,7 @@ import com.jitrace.chain.entry.LiftRecallStatement;
 import com.jitrace.chain.entry.RecallScope;
 import com.jitrace.chain.entry.RecallStatement;
 import com.jitrace.chain.entry.ReceiveStatement;
-import com.jitrace.chain.entry.RevokeStatement;
+import com.jitrace.chain.entry.RevokeAuthorisationStatement;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.signing.BatchSigner;
@@ -111,21 +111,21 @@ class RestoreIT extends RestoreFixture {
         asAdmin(() -> authorisationService.authorise(
                 shop.party(brand),
                 new AuthorisationService.Scope(
-                        Set.of(AuthorisedAct.SELL),
+                        Set.of(AuthorisableAct.SELL),
                         Set.of("*"),
                         Set.of("*"),
                         now,
                         now + Duration.ofDays(9).toMillis())));
         APPLICATION.settle();
         RecallScope first = new RecallScope.OfItems(List.of(new BatchItems(ref, IndexRanges.of(0, 0))));
-        EntrySummary newer = new EntrySummary();
+        ChainEntryListing newer = new ChainEntryListing();
         newer.add(block(
                 brand.party(brand),
                 recall(first),
                 recall(new RecallScope.OfProduct(product)),
                 new LiftRecallStatement(new RecallScope.OfProduct(product), Optional.empty(), Optional.empty()),
                 recall(new RecallScope.OfLot("b".repeat(32))),
-                new RevokeStatement(
+                new RevokeAuthorisationStatement(
                         asAdmin(authorisationService::all).getFirst().id())));
         Statement receipt = new ReceiveStatement(EventGoods.items(ref, IndexRanges.of(1, 1)), EventDetails.none());
         newer.add(block(shop.party(brand), receipt, receipt));

@@ -9,7 +9,7 @@ import com.jitrace.app.consumer.ownership.TestOwner;
 import com.jitrace.app.consumer.push.PushIdentity;
 import com.jitrace.app.consumer.push.TestPushService;
 import com.jitrace.app.consumer.reportpdf.VerdictSnapshotService;
-import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.geo.CheckLocation;
@@ -27,7 +27,7 @@ import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.background.WorkKind;
-import com.jitrace.app.restore.LostLotNamingService.Form;
+import com.jitrace.app.restore.LotNumberReentryService.Form;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.supply.recall.RecallService;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
@@ -99,7 +99,7 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
 
     @Test
     void theBrandSeesTheItemsWhoseLotIsLostUntilItNamesTheLotAgain() throws Exception {
-        LostLotService lostLotService = APPLICATION.the(LostLotService.class);
+        LotsLostInRestoreService lotsLostInRestoreService = APPLICATION.the(LotsLostInRestoreService.class);
         released(brand.product("Kept"));
         String product = brand.product("Brut");
         Backup saved = backUp();
@@ -113,7 +113,7 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
         asAdmin(restoreReviewService::close);
 
         assertThat(scanned(goods.code(2)).isGoodNews()).isFalse();
-        assertThat(asAdmin(lostLotService::ranges))
+        assertThat(asAdmin(lotsLostInRestoreService::ranges))
                 .extracting(
                         UnnamedLotQueries.Range::ref,
                         UnnamedLotQueries.Range::firstIndex,
@@ -131,14 +131,14 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
         assertThat(scanned(goods.code(2)).headline()).containsIgnoringCase("expir");
         saveLot(product, "");
         assertThat(scanned(goods.code(2)).colour()).isEqualTo("green");
-        assertThat(asAdmin(lostLotService::ranges))
+        assertThat(asAdmin(lotsLostInRestoreService::ranges))
                 .extracting(range -> range.firstIndex() + "-" + range.lastIndex())
                 .containsExactly("0-1", "3-4", "0-4");
-        assertThat(asAdmin(lostLotService::anyToName)).isTrue();
+        assertThat(asAdmin(lotsLostInRestoreService::anyToName)).isTrue();
         TestChannel.certified(naming(goods, 2, 2, "Corrected"));
         nameLot(goods, 0, 1);
         nameLot(goods, 3, 4);
-        assertThat(asAdmin(lostLotService::anyToName)).isFalse();
+        assertThat(asAdmin(lotsLostInRestoreService::anyToName)).isFalse();
     }
 
     @Test
@@ -151,7 +151,7 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
         APPLICATION.settleAndPublish();
         restoreWithNewerChain(saved);
         asAdmin(restoreReviewService::close);
-        List<UnnamedLotQueries.Range> lost = asAdmin(APPLICATION.the(LostLotService.class)::ranges);
+        List<UnnamedLotQueries.Range> lost = asAdmin(APPLICATION.the(LotsLostInRestoreService.class)::ranges);
         String large = lost.getFirst().lotId();
         String other = lost.getLast().lotId();
 
@@ -270,7 +270,7 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
 
     private List<String> faultsOfNaming(String lostLot, Form form) {
         List<FieldFault> faults =
-                asAdmin(() -> APPLICATION.the(LostLotNamingService.class).name(lostLot, form));
+                asAdmin(() -> APPLICATION.the(LotNumberReentryService.class).name(lostLot, form));
         APPLICATION.settle();
         return faults.stream().map(FieldFault::code).toList();
     }
@@ -305,7 +305,10 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
     private VerdictWording scanned(Optional<String> gtin, String code) {
         return new VerdictWording(
                 scanVerdictService.check(
-                        gtin, code, CheckLocation.named("DE-HH"), PageVisit.of("GET", "192.0.2.1", header -> null)),
+                        gtin,
+                        code,
+                        CheckLocation.named("DE-HH"),
+                        CheckVisitorData.of("GET", "192.0.2.1", header -> null)),
                 Texts.in(Language.ENGLISH));
     }
 

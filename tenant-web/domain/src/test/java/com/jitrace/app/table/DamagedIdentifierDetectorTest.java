@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DamagedIdentifierDetectorTest {
     private static List<String> doubts(List<String> column) {
         List<String> read = column.stream()
-                .map(IdentifierCells.reader(column.stream(), CellValueKind.NEW_IDENTIFIER))
+                .map(IdentifierCellCleaner.reader(column.stream(), CellValueKind.NEW_IDENTIFIER))
                 .toList();
         DamagedIdentifierDetector doubts = new DamagedIdentifierDetector(CellValueKind.NEW_IDENTIFIER, read::stream);
         return read.stream()

@@ -10,7 +10,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class NonDataRowDetectorTest {
     private static final ImportTableLimits KIND = ImportTableLimits.of(
-            100, List.of(ImportField.of("name", ColumnHeader.NAME), ImportField.of("city", ColumnHeader.CITY)));
+            100,
+            List.of(
+                    ImportField.of("name", ColumnHeaderDictionary.NAME),
+                    ImportField.of("city", ColumnHeaderDictionary.CITY)));
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 
 class XlsWorkbookReaderTest {
     private static final ImportTableLimits KIND = ImportTableLimits.of(
-            100, List.of(ImportField.of("lot", ColumnHeader.LOT), ImportField.of("made", ColumnHeader.MADE)));
+            100,
+            List.of(
+                    ImportField.of("lot", ColumnHeaderDictionary.LOT),
+                    ImportField.of("made", ColumnHeaderDictionary.MADE)));
 
     private static byte[] workbook() throws IOException {
         ByteArrayOutputStream file = new ByteArrayOutputStream();

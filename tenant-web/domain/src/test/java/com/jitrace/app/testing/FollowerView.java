@@ -1,6 +1,6 @@
 package com.jitrace.app.testing;
 
-import com.jitrace.chain.gateway.NetworkState;
+import com.jitrace.chain.gateway.ChainNetworkStatus;
 import java.util.List;
 import java.util.Optional;
 
@@ -8,10 +8,10 @@ import java.util.Optional;
 public final class FollowerView {
     private FollowerView() {}
 
-    public static NetworkState of(long height, long validatorHeight, boolean heard) {
-        NetworkState.Validator first =
-                new NetworkState.Validator("v1", "", false, heard, Optional.of(1L), Optional.of(validatorHeight));
-        return new NetworkState(
+    public static ChainNetworkStatus of(long height, long validatorHeight, boolean heard) {
+        ChainNetworkStatus.Validator first =
+                new ChainNetworkStatus.Validator("v1", "", false, heard, Optional.of(1L), Optional.of(validatorHeight));
+        return new ChainNetworkStatus(
                 "",
                 0,
                 height,
@@ -28,7 +28,7 @@ public final class FollowerView {
                 0,
                 List.of(),
                 Optional.empty(),
-                new NetworkState.Waiting(0, 0, 1),
+                new ChainNetworkStatus.Waiting(0, 0, 1),
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),

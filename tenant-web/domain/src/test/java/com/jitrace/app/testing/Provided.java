@@ -1,7 +1,7 @@
 package com.jitrace.app.testing;
 
 import com.jitrace.app.exchange.route.RouteFolders;
-import com.jitrace.app.extension.PluginReport;
+import com.jitrace.app.extension.LauncherPluginResults;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.governance.OperatorKeys;
 import com.jitrace.app.organisation.account.SignedInPrincipal;
@@ -170,8 +170,8 @@ class Provided {
 
     @Produces
     @Singleton
-    static PluginReport pluginReport() {
-        return new PluginReport(FOLDER.resolve("plugins-report.json"));
+    static LauncherPluginResults pluginReport() {
+        return new LauncherPluginResults(FOLDER.resolve("plugins-report.json"));
     }
 
     @Produces

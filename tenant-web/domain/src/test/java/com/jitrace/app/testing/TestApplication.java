@@ -142,7 +142,7 @@ public final class TestApplication {
 
     /** Loads what this node needs to warn without a database. The turn's own clock stands still, so it loads all that are due. */
     public void loadWarnings() throws ClassNotFoundException, InterruptedException {
-        ((BackgroundWork) the(Class.forName("com.jitrace.app.consumer.availability.BatchWarningLoadWorker")))
+        ((BackgroundWork) the(Class.forName("com.jitrace.app.consumer.availability.OutageItemWarningLoadWorker")))
                 .takeTurn(new WorkTurn(WorkRunner.INSTALLATION, Clock.fixed(Instant.EPOCH, ZoneOffset.UTC)));
     }
 

@@ -12,7 +12,7 @@ import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -46,11 +46,11 @@ public record TestChannel(TestOrganisation brand, TestOrganisation shop, String 
                                 partner.party(brand),
                                 new AuthorisationService.Scope(
                                         Set.of(
-                                                AuthorisedAct.RECEIVE,
-                                                AuthorisedAct.SHIP,
-                                                AuthorisedAct.SELL,
-                                                AuthorisedAct.RETURN,
-                                                AuthorisedAct.CORRECT),
+                                                AuthorisableAct.RECEIVE,
+                                                AuthorisableAct.SHIP,
+                                                AuthorisableAct.SELL,
+                                                AuthorisableAct.RETURN,
+                                                AuthorisableAct.CORRECT),
                                         Set.of("*"),
                                         Set.of("*"),
                                         now,

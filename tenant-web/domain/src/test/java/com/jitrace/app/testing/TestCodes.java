@@ -1,9 +1,9 @@
 package com.jitrace.app.testing;
 
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.CodeRevealService;
-import com.jitrace.app.goods.code.CodeRevealService.CodePurpose;
-import com.jitrace.app.goods.code.CodeRevealService.RevealedCodes;
+import com.jitrace.app.goods.code.ItemCodeAccessService;
+import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
+import com.jitrace.app.goods.code.ItemCodeAccessService.RevealedCodes;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -13,9 +13,9 @@ public final class TestCodes {
 
     /** Leaves no entry in the security log. */
     public static RevealedCodes of(String ref) {
-        CodeRevealService codeRevealService = TestApplication.running().the(CodeRevealService.class);
-        return codeRevealService
-                .open(codeRevealService.findBatch(ref).orElseThrow().brand(), CodePurpose.APPROVED_FILE, ref, 0)
+        ItemCodeAccessService itemCodeAccessService = TestApplication.running().the(ItemCodeAccessService.class);
+        return itemCodeAccessService
+                .open(itemCodeAccessService.findBatch(ref).orElseThrow().brand(), CodePurpose.APPROVED_FILE, ref, 0)
                 .orElseThrow();
     }
 

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
-import com.jitrace.app.organisation.notification.Notifications;
+import com.jitrace.app.organisation.notification.UserNotificationReader;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import java.util.List;
 import java.util.Set;
@@ -41,7 +41,7 @@ public final class TestPeople {
 
     /** Kind and argument of the person's unseen notifications. */
     public static List<String> news(SignedInUser who) {
-        return APPLICATION.as(who, APPLICATION.the(Notifications.class)::unseen).stream()
+        return APPLICATION.as(who, APPLICATION.the(UserNotificationReader.class)::unseen).stream()
                 .map(one -> one.kind() + " " + one.argument())
                 .toList();
     }

@@ -4,11 +4,11 @@ import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportDescription;
+import com.jitrace.app.consumer.report.ProblemReportKind;
 import com.jitrace.app.consumer.report.ProblemReportService;
-import com.jitrace.app.consumer.report.ReportDescription;
-import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportedVerdict;
-import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -40,7 +40,7 @@ public record TestTroubles(TestChannel channel) {
     public long copied(int index) {
         String code = channel.code(index);
         for (int i = 0; i < 15; i++) {
-            PageVisit phone = new PageVisit(
+            CheckVisitorData phone = new CheckVisitorData(
                     "2001:db8:" + Integer.toHexString(SUBNETS.incrementAndGet()) + "::1", "Mozilla/5.0 (phone)", true);
             APPLICATION.the(VerdictService.class).check(Optional.empty(), code, CheckLocation.named("DE-HH"), phone);
         }
@@ -48,10 +48,10 @@ public record TestTroubles(TestChannel channel) {
     }
 
     /** Reports an item, and leaves a contact. */
-    public ProblemReport report(int index, ReportKind kind, String details) {
+    public ProblemReport report(int index, ProblemReportKind kind, String details) {
         ProblemReport.Subject subject = new ProblemReport.Subject("", channel.code(index), "OPEN");
         ProblemReportService problemReportService = APPLICATION.the(ProblemReportService.class);
-        ReportDescription words = new ReportDescription(kind, details, "Cheap Bottles", "CN-BJ", "");
+        ProblemReportDescription words = new ProblemReportDescription(kind, details, "Cheap Bottles", "CN-BJ", "");
         String token = ((ProblemReportService.Reported) problemReportService.report(
                         subject, words, List.of(), new ReportedVerdict("en", "{}", new byte[0])))
                 .token();

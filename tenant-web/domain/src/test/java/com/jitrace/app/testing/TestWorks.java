@@ -16,10 +16,10 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.decision.GateScanInput;
 import com.jitrace.app.supply.gate.GateSettingsInput;
 import com.jitrace.app.supply.gate.SamplingPlan;
-import com.jitrace.app.supply.part.CaseLabel;
 import com.jitrace.app.supply.part.CaseLabelService;
 import com.jitrace.app.supply.part.CodeAllotmentService;
 import com.jitrace.app.supply.part.PartPackingService;
+import com.jitrace.app.supply.part.PartsBoxLabel;
 import com.jitrace.app.supply.part.SpecificationService;
 import com.jitrace.app.supply.part.SupplierCodeOrderService;
 import com.jitrace.app.supply.part.TracingMode;
@@ -30,7 +30,7 @@ import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import com.jitrace.app.supply.specification.SpecificationText;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.gateway.ChainGateway;
 import java.time.Duration;
@@ -76,10 +76,10 @@ public final class TestWorks {
                         supplierParty,
                         new AuthorisationService.Scope(
                                 Set.of(
-                                        AuthorisedAct.COMMISSION,
-                                        AuthorisedAct.PACK,
-                                        AuthorisedAct.SHIP,
-                                        AuthorisedAct.RECEIVE),
+                                        AuthorisableAct.COMMISSION,
+                                        AuthorisableAct.PACK,
+                                        AuthorisableAct.SHIP,
+                                        AuthorisableAct.RECEIVE),
                                 Set.of(seal),
                                 Set.of(area),
                                 now,
@@ -148,7 +148,7 @@ public final class TestWorks {
         assertThat(packed).isInstanceOf(CasePackingService.Packed.class);
         settle();
         return supplier(CaseLabelService.class, CaseLabelService::cases).stream()
-                .map(CaseLabel::number)
+                .map(PartsBoxLabel::number)
                 .toList();
     }
 

@@ -1,7 +1,7 @@
 package com.jitrace.app.start;
 
 import com.jitrace.app.exchange.route.RouteFolders;
-import com.jitrace.app.extension.PluginReport;
+import com.jitrace.app.extension.LauncherPluginResults;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.governance.OperatorKeys;
 import com.jitrace.app.organisation.background.BackgroundExecutor;
@@ -26,7 +26,7 @@ import com.jitrace.app.start.demo.DemoFileLocation;
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.sync.chainstatus.InitialChainRulesRepository;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.wiring.SeedFile;
+import com.jitrace.chain.wiring.KeySeedFile;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -50,7 +50,7 @@ import java.util.random.RandomGenerator;
 public class InfrastructureProducers {
     private static final Map<String, String> DEMO_ACCOUNTS = Map.of("op1", "operator@demo", "op2", "operator-2@demo");
 
-    private final Settings settings;
+    private final ApplicationSettings settings;
 
     @Resource
     private ManagedExecutorService threads;
@@ -60,12 +60,12 @@ public class InfrastructureProducers {
 
     @SuppressWarnings("NullAway.Init")
     InfrastructureProducers() {
-        settings = Settings.read(System::getProperty, System::getenv);
+        settings = ApplicationSettings.read(System::getProperty, System::getenv);
     }
 
     @Produces
     @Singleton
-    Settings settings() {
+    ApplicationSettings settings() {
         return settings;
     }
 
@@ -156,8 +156,8 @@ public class InfrastructureProducers {
 
     @Produces
     @Singleton
-    PluginReport pluginReport() {
-        return new PluginReport(settings.home().resolve("plugins-report.json"));
+    LauncherPluginResults pluginReport() {
+        return new LauncherPluginResults(settings.home().resolve("plugins-report.json"));
     }
 
     @Produces
@@ -213,7 +213,7 @@ public class InfrastructureProducers {
                     keys.put(
                             name,
                             new OperatorKeys.Kept(
-                                    SeedFile.read(seed),
+                                    KeySeedFile.read(seed),
                                     Files.readString(account).strip()));
                 }
             }

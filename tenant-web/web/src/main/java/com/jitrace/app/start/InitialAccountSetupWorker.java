@@ -8,18 +8,18 @@ import jakarta.inject.Inject;
 /** Lets the first people into an installation: creates the demo data, or else writes the links for operators and waits for the first brand. */
 @ApplicationScoped
 class InitialAccountSetupWorker implements BackgroundWorker {
-    private final Settings settings;
+    private final ApplicationSettings settings;
     private final DemoDataSeeder demoDataSeeder;
     private final OperatorInvitationFile operatorInvitationFile;
-    private final FirstBrandRequests firstBrand;
+    private final FirstBrandRequestFileReader firstBrandRequestFileReader;
 
     @Inject
     InitialAccountSetupWorker(
-            Settings settings,
+            ApplicationSettings settings,
             DemoDataSeeder demoDataSeeder,
             OperatorInvitationFile operatorInvitationFile,
-            FirstBrandRequests firstBrand) {
-        this.firstBrand = firstBrand;
+            FirstBrandRequestFileReader firstBrandRequestFileReader) {
+        this.firstBrandRequestFileReader = firstBrandRequestFileReader;
         this.settings = settings;
         this.demoDataSeeder = demoDataSeeder;
         this.operatorInvitationFile = operatorInvitationFile;
@@ -32,7 +32,7 @@ class InitialAccountSetupWorker implements BackgroundWorker {
         } else {
             threads.start("operators", () -> {
                 operatorInvitationFile.write();
-                firstBrand.serve();
+                firstBrandRequestFileReader.serve();
             });
         }
     }

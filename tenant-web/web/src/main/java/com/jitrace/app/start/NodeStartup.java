@@ -16,24 +16,24 @@ import java.util.logging.Logger;
 class NodeStartup {
     private static final Logger LOG = Logger.getLogger(NodeStartup.class.getName());
 
-    private final Settings settings;
+    private final ApplicationSettings settings;
     private final ChainGateway chain;
     private final MonitoringServer monitoringServer;
     private final DatabaseStartup databaseStartup;
-    private final PendingCommandFinisher pendingCommandFinisher;
+    private final RestoreAndKeyChangeFinisher restoreAndKeyChangeFinisher;
 
     @Inject
     NodeStartup(
-            Settings settings,
+            ApplicationSettings settings,
             ChainGateway chain,
             MonitoringServer monitoringServer,
             DatabaseStartup databaseStartup,
-            PendingCommandFinisher pendingCommandFinisher) {
+            RestoreAndKeyChangeFinisher restoreAndKeyChangeFinisher) {
         this.settings = settings;
         this.chain = chain;
         this.monitoringServer = monitoringServer;
         this.databaseStartup = databaseStartup;
-        this.pendingCommandFinisher = pendingCommandFinisher;
+        this.restoreAndKeyChangeFinisher = restoreAndKeyChangeFinisher;
     }
 
     void prepare() {
@@ -45,7 +45,7 @@ class NodeStartup {
         LOG.log(Level.INFO, "the chain is at height {0}", chain.head().height());
         settings.monitoring().ifPresent(this::openMonitoring);
         databaseStartup.prepare(!chain.rulesOfPeers().isEmpty());
-        pendingCommandFinisher.finish();
+        restoreAndKeyChangeFinisher.finish();
     }
 
     private void openMonitoring(InetSocketAddress address) {

@@ -31,10 +31,10 @@ public class OperatorInvitationFile {
     private static final String PASSWORD = "/console/password.xhtml?token=";
 
     private final OperatorInvitationService operatorInvitationService;
-    private final Settings settings;
+    private final ApplicationSettings settings;
 
     @Inject
-    OperatorInvitationFile(OperatorInvitationService operatorInvitationService, Settings settings) {
+    OperatorInvitationFile(OperatorInvitationService operatorInvitationService, ApplicationSettings settings) {
         this.operatorInvitationService = operatorInvitationService;
         this.settings = settings;
     }

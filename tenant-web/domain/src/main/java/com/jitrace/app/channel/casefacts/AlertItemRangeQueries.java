@@ -3,14 +3,14 @@ package com.jitrace.app.channel.casefacts;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.consumer.scananalysis.CheckConcern;
+import com.jitrace.app.consumer.scananalysis.CheckSightingRepository;
 import com.jitrace.app.consumer.scananalysis.DiversionDestinationQueries;
-import com.jitrace.app.consumer.scananalysis.SightingRepository;
 import com.jitrace.app.goods.arrival.DeliveryStateQueries;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
-import com.jitrace.app.goods.transport.TransportItemRepository;
+import com.jitrace.app.goods.transport.TransportedGoodsRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.ForeignReturnQueries;
 import com.jitrace.app.sync.readmodel.PartnerStockQueries;
+import com.jitrace.app.sync.readmodel.ReturnByNonSellerQueries;
 import com.jitrace.app.sync.readmodel.StockQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -50,7 +50,8 @@ class AlertItemRangeQueries {
             case LOST_GOODS_CHECKED ->
                 sighted(
                         CheckConcern.LOST,
-                        SightingRepository.among(GoodsMarkRepository.lostItems(Long.parseLong(finding.subject()))));
+                        CheckSightingRepository.among(
+                                GoodsMarkRepository.lostItems(Long.parseLong(finding.subject()))));
             case LOST_GOODS_RECORDED ->
                 StockQueries.handledAmong(GoodsMarkRepository.lostItems(Long.parseLong(finding.subject())));
             case TEST_PURCHASE, SHOP_VISIT -> SellerVisitItemQueries.of(alert);
@@ -63,8 +64,8 @@ class AlertItemRangeQueries {
                         "SELECT ref, first_index, last_index, place AS places, holder FROM refused_attempt WHERE party = ? AND ref = ?",
                         finding.partner(),
                         goods.ref());
-            case FOREIGN_RETURN -> ForeignReturnQueries.of(finding.partner(), goods.ref());
-            case IMPLAUSIBLE_WAY -> TransportItemRepository.goodsOf(finding.subject());
+            case FOREIGN_RETURN -> ReturnByNonSellerQueries.of(finding.partner(), goods.ref());
+            case IMPLAUSIBLE_WAY -> TransportedGoodsRepository.goodsOf(finding.subject());
             case NOT_ARRIVED ->
                 Sql.of(
                         "SELECT ref, first_index, last_index, '' AS places, receiver AS holder FROM delivery_report"
@@ -119,7 +120,7 @@ class AlertItemRangeQueries {
     private static Sql sighted(CheckConcern concern, Sql goods) {
         return Sql.of(
                 "SELECT ref, item_index AS first_index, item_index AS last_index,"
-                        + " GROUP_CONCAT(DISTINCT CONCAT(" + SightingRepository.AREA
+                        + " GROUP_CONCAT(DISTINCT CONCAT(" + CheckSightingRepository.AREA
                         + ", IF(guessed, '~', '')) SEPARATOR ' ') AS places, holder FROM item_sighting"
                         + " WHERE concern = ? AND ? GROUP BY ref, item_index, holder",
                 concern.name(),

@@ -28,7 +28,7 @@ import org.hibernate.Session;
 public record CaseFactQueries(
         AlertItemRangeQueries alertRangeQueries,
 
-        CaseItemLineQueries itemLineQueries,
+        AlertItemShipmentQueries itemLineQueries,
         CityCheckQueries cityCheckQueries,
         TerritoryQueries territoryQueries,
         ItemHistoryQueries itemHistoryQueries,
@@ -60,18 +60,18 @@ public record CaseFactQueries(
         }
     }
 
-    public CaseItems items() {
-        List<CaseItemLineQueries.Stretch> stretches = Sql.of(
+    public AlertCaseItems items() {
+        List<AlertItemShipmentQueries.Stretch> stretches = Sql.of(
                         "SELECT * FROM (?) s ORDER BY ref, first_index LIMIT ?", stretches(), STRETCHES_MAX + 1)
                 .list(
                         session,
-                        row -> new CaseItemLineQueries.Stretch(
+                        row -> new AlertItemShipmentQueries.Stretch(
                                 row.getString("ref"),
                                 row.getInt("first_index"),
                                 row.getInt("last_index"),
                                 CheckPlace.read(row.getString("places")),
                                 row.getString("holder")));
-        return new CaseItems(
+        return new AlertCaseItems(
                 itemLineQueries.of(
                         stretches.stream().limit(STRETCHES_MAX).toList(),
                         alert.finding().partner()),
@@ -172,7 +172,7 @@ public record CaseFactQueries(
     @Dependent
     public static class Factory {
         private final AlertItemRangeQueries alertItemRangeQueries;
-        private final CaseItemLineQueries caseItemLineQueries;
+        private final AlertItemShipmentQueries alertItemShipmentQueries;
         private final CityCheckQueries cityCheckQueries;
         private final TerritoryQueries territoryQueries;
         private final Session session;
@@ -181,13 +181,13 @@ public record CaseFactQueries(
         @Inject
         Factory(
                 AlertItemRangeQueries alertItemRangeQueries,
-                CaseItemLineQueries caseItemLineQueries,
+                AlertItemShipmentQueries alertItemShipmentQueries,
                 CityCheckQueries cityCheckQueries,
                 TerritoryQueries territoryQueries,
                 Session session,
                 ItemHistoryQueries itemHistoryQueries) {
             this.alertItemRangeQueries = alertItemRangeQueries;
-            this.caseItemLineQueries = caseItemLineQueries;
+            this.alertItemShipmentQueries = alertItemShipmentQueries;
             this.cityCheckQueries = cityCheckQueries;
             this.territoryQueries = territoryQueries;
             this.session = session;
@@ -197,7 +197,7 @@ public record CaseFactQueries(
         public CaseFactQueries create(Alert alert, long now) {
             return new CaseFactQueries(
                     alertItemRangeQueries,
-                    caseItemLineQueries,
+                    alertItemShipmentQueries,
                     cityCheckQueries,
                     territoryQueries,
                     itemHistoryQueries,

@@ -12,19 +12,19 @@ import org.hibernate.Session;
 @Dependent
 public class SellerVisitItemQueries {
     private final Session session;
-    private final CaseItemLineQueries caseItemLineQueries;
+    private final AlertItemShipmentQueries alertItemShipmentQueries;
 
     @Inject
-    SellerVisitItemQueries(Session session, CaseItemLineQueries caseItemLineQueries) {
+    SellerVisitItemQueries(Session session, AlertItemShipmentQueries alertItemShipmentQueries) {
         this.session = session;
-        this.caseItemLineQueries = caseItemLineQueries;
+        this.alertItemShipmentQueries = alertItemShipmentQueries;
     }
 
     /** How the item came to its holder. */
     public CaseItemGroup line(CheckedItem item) {
-        return caseItemLineQueries
+        return alertItemShipmentQueries
                 .of(
-                        List.of(new CaseItemLineQueries.Stretch(
+                        List.of(new AlertItemShipmentQueries.Stretch(
                                 item.ref(),
                                 item.index(),
                                 item.index(),

@@ -5,8 +5,8 @@ import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.casefacts.CaseFactQueries;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ProblemReportHandlingService;
+import com.jitrace.app.consumer.report.ProblemReportKind;
 import com.jitrace.app.consumer.report.ProblemReportRepository;
-import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.goods.media.ReencodedPhoto;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
@@ -22,8 +22,11 @@ import org.hibernate.Session;
 @Dependent
 class CaseAttachmentRepository {
     /** One report of a faulty product says nothing about its code. */
-    private static final List<ReportKind> DOUBTING_THE_CODE = List.of(
-            ReportKind.COPIED, ReportKind.UNAUTHORISED_SELLER, ReportKind.CODE_MISSING, ReportKind.FOREIGN_LINK);
+    private static final List<ProblemReportKind> DOUBTING_THE_CODE = List.of(
+            ProblemReportKind.COPIED,
+            ProblemReportKind.UNAUTHORISED_SELLER,
+            ProblemReportKind.CODE_MISSING,
+            ProblemReportKind.FOREIGN_LINK);
 
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
@@ -64,7 +67,7 @@ class CaseAttachmentRepository {
     }
 
     /** Counts the reports that raised an alert, together with a further one. */
-    PartnerReportCount tallyWith(long alertId, ProblemReport report) {
+    PartnerProblemReportCount tallyWith(long alertId, ProblemReport report) {
         return Sql.of(
                         "SELECT COUNT(*) AS reports, COUNT(DISTINCT NULLIF(ref, ''), item_index) AS items, COUNT(DISTINCT reported_at DIV ?) AS days, "
                                 + SOURCES + " FROM ?",
@@ -72,7 +75,7 @@ class CaseAttachmentRepository {
                         reportsWith(alertId, report))
                 .list(
                         session,
-                        row -> new PartnerReportCount(
+                        row -> new PartnerProblemReportCount(
                                 report.words().kind(),
                                 row.getInt("reports"),
                                 row.getInt("items"),
@@ -114,7 +117,7 @@ class CaseAttachmentRepository {
         Sql.of(
                         "SELECT DISTINCT r.ref, r.item_index FROM case_report c JOIN problem_report r ON r.id = c.report_id WHERE c.alert_id = ? AND c.raised AND r.ref <> '' AND r.kind IN (?)",
                         id,
-                        DOUBTING_THE_CODE.stream().map(ReportKind::name).toList())
+                        DOUBTING_THE_CODE.stream().map(ProblemReportKind::name).toList())
                 .list(session, ReportedItem.class)
                 .forEach(item -> alertRepository.addCode(id, item.ref(), item.itemIndex()));
     }

@@ -29,7 +29,7 @@ public class CaseDecisionService {
     private final UnitOfWork unitOfWork;
     private final SecurityLog log;
     private final EventPublisher eventPublisher;
-    private final CodeCheckViewService codeCheckViewService;
+    private final CodeCheckHistoryViewService codeCheckHistoryViewService;
     private final AlertRepository alertRepository;
     private final CaseTimelineRepository caseTimelineRepository;
     private final CheckHistoryRepository checkHistoryRepository;
@@ -39,14 +39,14 @@ public class CaseDecisionService {
             UnitOfWork unitOfWork,
             SecurityLog log,
             EventPublisher eventPublisher,
-            CodeCheckViewService codeCheckViewService,
+            CodeCheckHistoryViewService codeCheckHistoryViewService,
             AlertRepository alertRepository,
             CaseTimelineRepository caseTimelineRepository,
             CheckHistoryRepository checkHistoryRepository) {
         this.unitOfWork = unitOfWork;
         this.log = log;
         this.eventPublisher = eventPublisher;
-        this.codeCheckViewService = codeCheckViewService;
+        this.codeCheckHistoryViewService = codeCheckHistoryViewService;
         this.alertRepository = alertRepository;
         this.caseTimelineRepository = caseTimelineRepository;
         this.checkHistoryRepository = checkHistoryRepository;
@@ -94,10 +94,10 @@ public class CaseDecisionService {
     /**
      * Sets, changes or lifts the mark of one of the brand's codes. A mark decides the code's open alerts about its checks.
      *
-     * @param named as for {@link CodeCheckViewService#find}
+     * @param named as for {@link CodeCheckHistoryViewService#find}
      */
     public CaseStepResult mark(String named, CodeCopyMark mark, String words) {
-        Optional<CodeCheckViewService.CodeChecks> code = codeCheckViewService.find(named);
+        Optional<CodeCheckHistoryViewService.CodeChecks> code = codeCheckHistoryViewService.find(named);
         if (code.isEmpty()) {
             return CaseStepResult.NOT_FOUND;
         } else if (!CaseTimelineEntry.areWords(words)) {
@@ -134,7 +134,7 @@ public class CaseDecisionService {
         caseTimelineRepository.add(
                 id,
                 new CaseTimelineEntry(
-                        CaseStepKind.DECIDED, unitOfWork.user().displayName(), decision.name(), words, now));
+                        AlertCaseActionKind.DECIDED, unitOfWork.user().displayName(), decision.name(), words, now));
         eventPublisher.publish(new CaseDecidedEvent(id, decision.name()));
         log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.CASE_DECIDED, id + " " + decision);
     }

@@ -24,16 +24,16 @@ public record CaseFile(
         way = List.copyOf(way);
     }
 
-    public List<CaseTimelineEntry> entries(CaseStepKind step) {
+    public List<CaseTimelineEntry> entries(AlertCaseActionKind step) {
         return entries.stream().filter(entry -> entry.step() == step).toList();
     }
 
     public List<CaseTimelineEntry> photos() {
-        return entries(CaseStepKind.PHOTO);
+        return entries(AlertCaseActionKind.PHOTO);
     }
 
     public boolean isWaitingForAnswer() {
-        return entries(CaseStepKind.ASKED).size()
-                > entries(CaseStepKind.ANSWERED).size();
+        return entries(AlertCaseActionKind.ASKED).size()
+                > entries(AlertCaseActionKind.ANSWERED).size();
     }
 }

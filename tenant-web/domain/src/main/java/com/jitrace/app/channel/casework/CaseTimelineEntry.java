@@ -9,7 +9,7 @@ import com.jitrace.app.text.Texts;
  * @param subject the assignee's name, the photo's hash, the report's reference, the decision's name, or ""
  * @param at milliseconds since 1970
  */
-public record CaseTimelineEntry(CaseStepKind step, String who, String subject, String words, long at) {
+public record CaseTimelineEntry(AlertCaseActionKind step, String who, String subject, String words, long at) {
     public static final int WORDS_CHARACTERS_MAX = 2_000;
 
     public CaseTimelineEntry {
@@ -23,12 +23,12 @@ public record CaseTimelineEntry(CaseStepKind step, String who, String subject, S
 
     /** Who did what. */
     public String in(Texts text) {
-        if (step == CaseStepKind.ASSIGNED && who.equals(subject)) {
+        if (step == AlertCaseActionKind.ASSIGNED && who.equals(subject)) {
             return text.say("case.step.taken", who);
         }
         return text.say(
                 "case.step." + step,
                 who,
-                step == CaseStepKind.DECIDED ? text.say("alert.decision." + subject) : subject);
+                step == AlertCaseActionKind.DECIDED ? text.say("alert.decision." + subject) : subject);
     }
 }

@@ -41,7 +41,7 @@ public class CaseTimelineRepository {
                 .list(
                         session,
                         row -> new CaseTimelineEntry(
-                                CaseStepKind.valueOf(row.getString("kind")),
+                                AlertCaseActionKind.valueOf(row.getString("kind")),
                                 row.getString("who"),
                                 row.getString("subject"),
                                 row.getString("words"),

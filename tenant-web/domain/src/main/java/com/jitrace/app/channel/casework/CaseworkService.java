@@ -76,7 +76,7 @@ public class CaseworkService {
                 }
                 long entry = add(
                         id,
-                        colleague.isPresent() ? CaseStepKind.ASSIGNED : CaseStepKind.UNASSIGNED,
+                        colleague.isPresent() ? AlertCaseActionKind.ASSIGNED : AlertCaseActionKind.UNASSIGNED,
                         colleague.map(SignedInUser::displayName).orElse(""),
                         "");
                 if (colleague.isPresent() && !account.equals(unitOfWork.user().accountId())) {
@@ -93,7 +93,7 @@ public class CaseworkService {
             return CaseStepResult.WORDS;
         }
         return unitOfWork.inTransaction(() -> caseTimelineRepository.step(id, alert -> {
-            add(id, CaseStepKind.NOTE, "", words);
+            add(id, AlertCaseActionKind.NOTE, "", words);
             return CaseStepResult.DONE;
         }));
     }
@@ -115,7 +115,7 @@ public class CaseworkService {
                 return CaseStepResult.TOO_MANY_PHOTOS;
             }
             caseAttachmentRepository.insertPhoto(id, hash, jpeg, unitOfWork.now());
-            add(id, CaseStepKind.PHOTO, hash, caption);
+            add(id, AlertCaseActionKind.PHOTO, hash, caption);
             return CaseStepResult.DONE;
         }));
     }
@@ -131,13 +131,13 @@ public class CaseworkService {
             String reportId = found.getFirst().id();
             if (!caseAttachmentRepository.hasReport(id, reportId)) {
                 caseAttachmentRepository.attachReport(id, reportId);
-                add(id, CaseStepKind.REPORT, found.getFirst().reference(), "");
+                add(id, AlertCaseActionKind.REPORT, found.getFirst().reference(), "");
             }
             return CaseStepResult.DONE;
         }));
     }
 
-    private long add(long id, CaseStepKind step, String subject, String words) {
+    private long add(long id, AlertCaseActionKind step, String subject, String words) {
         return caseTimelineRepository.add(
                 id, new CaseTimelineEntry(step, unitOfWork.user().displayName(), subject, words, unitOfWork.now()));
     }

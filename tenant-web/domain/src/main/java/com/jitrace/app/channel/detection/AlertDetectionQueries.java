@@ -5,15 +5,15 @@ import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.alert.AlertStrength;
-import com.jitrace.app.consumer.scananalysis.SightingRepository;
+import com.jitrace.app.consumer.scananalysis.CheckSightingRepository;
 import com.jitrace.app.goods.arrival.DeliveryStateQueries;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
-import com.jitrace.app.sync.readmodel.ForeignReturnQueries;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartnerStockQueries;
+import com.jitrace.app.sync.readmodel.ReturnByNonSellerQueries;
 import com.jitrace.app.sync.readmodel.StockQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -35,14 +35,14 @@ class AlertDetectionQueries {
 
     private final Session session;
     private final AlertRepository alertRepository;
-    private final SightingRepository.Factory sightingRepositoryFactory;
+    private final CheckSightingRepository.Factory sightingRepositoryFactory;
     private final DeliveryStateQueries.Factory arrivalQueriesFactory;
 
     @Inject
     AlertDetectionQueries(
             Session session,
             AlertRepository alertRepository,
-            SightingRepository.Factory sightingRepositoryFactory,
+            CheckSightingRepository.Factory sightingRepositoryFactory,
             DeliveryStateQueries.Factory arrivalQueriesFactory) {
         this.session = session;
         this.alertRepository = alertRepository;
@@ -72,12 +72,12 @@ class AlertDetectionQueries {
                                 List.of(new AlertFinding.Reason("missing-parts", row.getInt("number")))));
     }
 
-    SightingRepository sightingsOf(SightingRepository.PartnerLot lot) {
+    CheckSightingRepository sightingsOf(CheckSightingRepository.PartnerLot lot) {
         return sightingRepositoryFactory.create(lot.condition());
     }
 
-    SightingRepository sightingsOfLostGoods() {
-        return sightingRepositoryFactory.create(SightingRepository.among(GoodsMarkRepository.lostItems()));
+    CheckSightingRepository sightingsOfLostGoods() {
+        return sightingRepositoryFactory.create(CheckSightingRepository.among(GoodsMarkRepository.lostItems()));
     }
 
     List<Alert> openAlertsOfTesters() {
@@ -87,7 +87,7 @@ class AlertDetectionQueries {
                 GoodsMarkRepository.isTester("a")));
     }
 
-    SightingRepository sightingsSince(String party, long from) {
+    CheckSightingRepository sightingsSince(String party, long from) {
         return sightingRepositoryFactory.create(Sql.of(
                 "holder = ? AND epoch_day >= ?", party, Duration.ofMillis(from).toDays()));
     }
@@ -97,7 +97,7 @@ class AlertDetectionQueries {
     }
 
     List<ReturnedItems> foreignReturns(String party, String ref) {
-        return ForeignReturnQueries.of(party, ref)
+        return ReturnByNonSellerQueries.of(party, ref)
                 .list(
                         session,
                         row -> new ReturnedItems(
@@ -108,8 +108,9 @@ class AlertDetectionQueries {
                                 row.getLong("leaf_index")));
     }
 
-    SightingRepository sightingsOfMarkedGoods(long markedGoodsId) {
-        return sightingRepositoryFactory.create(SightingRepository.among(GoodsMarkRepository.lostItems(markedGoodsId)));
+    CheckSightingRepository sightingsOfMarkedGoods(long markedGoodsId) {
+        return sightingRepositoryFactory.create(
+                CheckSightingRepository.among(GoodsMarkRepository.lostItems(markedGoodsId)));
     }
 
     List<HandledItems> handledLostItems(long markedGoodsId) {
@@ -128,11 +129,11 @@ class AlertDetectionQueries {
         return firstCause.number(session);
     }
 
-    SightingRepository sightingsOfBatch(String batch) {
+    CheckSightingRepository sightingsOfBatch(String batch) {
         return sightingRepositoryFactory.create(Sql.of("ref = ?", batch));
     }
 
-    SightingRepository sightingsOfLastDays(long today, int days) {
+    CheckSightingRepository sightingsOfLastDays(long today, int days) {
         return sightingRepositoryFactory.create(Sql.of("epoch_day >= ?", today - days));
     }
 

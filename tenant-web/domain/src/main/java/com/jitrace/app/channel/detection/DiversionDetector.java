@@ -7,11 +7,11 @@ import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.consumer.scananalysis.AlertThresholds;
 import com.jitrace.app.consumer.scananalysis.CheckConcern;
+import com.jitrace.app.consumer.scananalysis.CheckSightingRepository;
 import com.jitrace.app.consumer.scananalysis.CountryCheckShare;
 import com.jitrace.app.consumer.scananalysis.DiversionDestinationQueries;
-import com.jitrace.app.consumer.scananalysis.GoodsSightedEvent;
-import com.jitrace.app.consumer.scananalysis.LotSightingCounts;
-import com.jitrace.app.consumer.scananalysis.SightingRepository;
+import com.jitrace.app.consumer.scananalysis.PartnerLotDiversionCounts;
+import com.jitrace.app.consumer.scananalysis.SuspiciousCheckEvent;
 import com.jitrace.app.governance.territory.TerritoryQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -37,19 +37,21 @@ record DiversionDetector(
         AlertThresholds thresholds,
         long now) {
     /** @param outside the sightings that show it */
-    private record Signs(SightingRepository outside, boolean weak, List<AlertFinding.Reason> reasons) {
+    private record Signs(CheckSightingRepository outside, boolean weak, List<AlertFinding.Reason> reasons) {
         AlertStrength strength() {
             return weak ? AlertStrength.WEAK : SightingFindingFactory.byVoices(outside);
         }
     }
 
     /** Judges the destination of a check within the partner's country. */
-    Optional<AlertFinding> ofDestination(GoodsSightedEvent sighted) {
+    Optional<AlertFinding> ofDestination(SuspiciousCheckEvent sighted) {
         return destinations().routeOf(sighted).flatMap(this::ofRoute);
     }
 
     Optional<AlertFinding> ofRoute(DiversionDestinationQueries.Route route) {
-        return new DestinationDetector(destinations(), thresholds).judge(route).map(this::withTerritory);
+        return new DomesticDiversionDetector(destinations(), thresholds)
+                .judge(route)
+                .map(this::withTerritory);
     }
 
     DiversionDestinationQueries destinations() {
@@ -59,7 +61,7 @@ record DiversionDetector(
     }
 
     /** A partner that diverts many lots gets one alert for them, but a lot keeps the alert that it has. */
-    Optional<AlertFinding> afterCheckOf(SightingRepository.PartnerLot lot) {
+    Optional<AlertFinding> afterCheckOf(CheckSightingRepository.PartnerLot lot) {
         if (alertRepository
                 .latest(AlertKind.DIVERSION, SightingFindingFactory.subject(lot))
                 .isPresent()) {
@@ -81,16 +83,16 @@ record DiversionDetector(
         return earlier.isOfPartner() ? ofPartner(earlier.partner()) : ofLot(lotOf(earlier));
     }
 
-    Optional<AlertFinding> ofLot(SightingRepository.PartnerLot lot) {
-        SightingRepository all = detectionQueries.sightingsOf(lot).with(CheckConcern.NONE, CheckConcern.OUTSIDE);
+    Optional<AlertFinding> ofLot(CheckSightingRepository.PartnerLot lot) {
+        CheckSightingRepository all = detectionQueries.sightingsOf(lot).with(CheckConcern.NONE, CheckConcern.OUTSIDE);
         return judge(
-                byShare(lot.holder(), all, SightingRepository::shares).or(() -> byCountry(lot, all, all::shareIn)),
-                () -> byShare(lot.holder(), all, SightingRepository::sharesByVoices)
+                byShare(lot.holder(), all, CheckSightingRepository::shares).or(() -> byCountry(lot, all, all::shareIn)),
+                () -> byShare(lot.holder(), all, CheckSightingRepository::sharesByVoices)
                         .or(() -> byCountry(lot, all, all::shareByVoicesIn)),
                 signs -> ofLot(lot, signs));
     }
 
-    private static AlertFinding ofLot(SightingRepository.PartnerLot lot, Signs signs) {
+    private static AlertFinding ofLot(CheckSightingRepository.PartnerLot lot, Signs signs) {
         return SightingFindingFactory.ofLot(
                 AlertKind.DIVERSION,
                 lot,
@@ -116,23 +118,24 @@ record DiversionDetector(
 
     /** Adds up the partner's lots that have no alert of their own. One diverted lot and a stray item of another are left to the rule for lots. */
     private Optional<AlertFinding> ofPartner(String party) {
-        SightingRepository all = withoutAlert(party);
+        CheckSightingRepository all = withoutAlert(party);
         Predicate<Signs> ofSeveralLots = signs -> signs.outside().itemsOfFurtherLots() >= thresholds.divertedItems();
         return judge(
-                byShare(party, all, SightingRepository::shares).filter(ofSeveralLots),
-                () -> byShare(party, all, SightingRepository::sharesByVoices).filter(ofSeveralLots),
+                byShare(party, all, CheckSightingRepository::shares).filter(ofSeveralLots),
+                () -> byShare(party, all, CheckSightingRepository::sharesByVoices)
+                        .filter(ofSeveralLots),
                 signs -> ofPartner(AlertKind.DIVERSION, party, signs));
     }
 
     Optional<AlertFinding> ofSales(String party) {
-        SightingRepository sold = recent(party).with(CheckConcern.SOLD);
+        CheckSightingRepository sold = recent(party).with(CheckConcern.SOLD);
         return judge(
                 bySales(sold, sold.shareIn("")),
                 () -> bySales(sold, sold.shareByVoicesIn("")),
                 signs -> ofPartner(AlertKind.SALES_ABROAD, party, signs));
     }
 
-    private static Optional<Signs> bySales(SightingRepository sold, CountryCheckShare abroad) {
+    private static Optional<Signs> bySales(CheckSightingRepository sold, CountryCheckShare abroad) {
         return Optional.of(abroad)
                 .filter(CountryCheckShare::isMost)
                 .map(share -> new Signs(
@@ -140,7 +143,7 @@ record DiversionDetector(
     }
 
     private static AlertFinding ofPartner(AlertKind kind, String party, Signs signs) {
-        SightingRepository.Sum sum = signs.outside().sum();
+        CheckSightingRepository.Sum sum = signs.outside().sum();
         return new AlertFinding(
                 kind,
                 party,
@@ -153,9 +156,11 @@ record DiversionDetector(
     }
 
     private Optional<Signs> byShare(
-            String party, SightingRepository all, Function<SightingRepository, LotSightingCounts> count) {
-        LotSightingCounts shares = count.apply(all);
-        SightingRepository outside = all.with(CheckConcern.OUTSIDE);
+            String party,
+            CheckSightingRepository all,
+            Function<CheckSightingRepository, PartnerLotDiversionCounts> count) {
+        PartnerLotDiversionCounts shares = count.apply(all);
+        CheckSightingRepository outside = all.with(CheckConcern.OUTSIDE);
         List<AlertFinding.Reason> reasons = new ArrayList<>();
         boolean named = shares.isDiverted(thresholds);
         boolean abroad = shares.isDivertedAbroad(thresholds);
@@ -179,11 +184,13 @@ record DiversionDetector(
 
     /** Leaves out the destinations that have an alert of their own. */
     private Optional<Signs> scattered(
-            String party, SightingRepository all, Function<SightingRepository, LotSightingCounts> count) {
+            String party,
+            CheckSightingRepository all,
+            Function<CheckSightingRepository, PartnerLotDiversionCounts> count) {
         List<String> alerted = standing(party)
                 .flatMap(finding -> finding.destination().stream())
                 .toList();
-        SightingRepository rest = alerted.isEmpty() ? all : all.withoutDestinations(alerted);
+        CheckSightingRepository rest = alerted.isEmpty() ? all : all.withoutDestinations(alerted);
         return Optional.of(count.apply(rest))
                 .filter(shares -> shares.isScattered(thresholds))
                 .map(shares -> new Signs(
@@ -194,7 +201,7 @@ record DiversionDetector(
                                 new AlertFinding.Reason("scattered", ""))));
     }
 
-    private Optional<Signs> byGuesses(SightingRepository outside, LotSightingCounts shares) {
+    private Optional<Signs> byGuesses(CheckSightingRepository outside, PartnerLotDiversionCounts shares) {
         return shares.seemsDiverted(thresholds)
                 ? Optional.of(new Signs(
                         outside.guessed(),
@@ -205,8 +212,10 @@ record DiversionDetector(
     }
 
     private Optional<Signs> byCountry(
-            SightingRepository.PartnerLot lot, SightingRepository all, Function<String, CountryCheckShare> shareIn) {
-        SightingRepository outside = all.with(CheckConcern.OUTSIDE);
+            CheckSightingRepository.PartnerLot lot,
+            CheckSightingRepository all,
+            Function<String, CountryCheckShare> shareIn) {
+        CheckSightingRepository outside = all.with(CheckConcern.OUTSIDE);
         return outside.topCountry(thresholds.divertedItems())
                 .map(shareIn)
                 .filter(share -> share.standsOutFrom(
@@ -219,8 +228,8 @@ record DiversionDetector(
                                 new AlertFinding.Reason("one-country-share", share.percent()))));
     }
 
-    private SightingRepository withoutAlert(String party) {
-        SightingRepository rest = recent(party).with(CheckConcern.NONE, CheckConcern.OUTSIDE);
+    private CheckSightingRepository withoutAlert(String party) {
+        CheckSightingRepository rest = recent(party).with(CheckConcern.NONE, CheckConcern.OUTSIDE);
         for (AlertFinding finding : standing(party).toList()) {
             if (!finding.isOfPartner() && finding.destination().isEmpty()) {
                 rest = rest.withoutLot(lotOf(finding));
@@ -236,13 +245,13 @@ record DiversionDetector(
                 .map(Alert::finding);
     }
 
-    private SightingRepository recent(String party) {
+    private CheckSightingRepository recent(String party) {
         return detectionQueries.sightingsSince(party, now - AlertFinding.PARTNER_PERIOD.toMillis());
     }
 
-    private static SightingRepository.PartnerLot lotOf(AlertFinding finding) {
+    private static CheckSightingRepository.PartnerLot lotOf(AlertFinding finding) {
         AlertFinding.Goods goods = finding.goods();
-        return new SightingRepository.PartnerLot(finding.partner(), goods.productId(), goods.lot(), goods.ref());
+        return new CheckSightingRepository.PartnerLot(finding.partner(), goods.productId(), goods.lot(), goods.ref());
     }
 
     /** Holds what each {@link DiversionDetector} needs, so that its callers do not. */

@@ -5,7 +5,7 @@ import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRecorder;
 import com.jitrace.app.consumer.scananalysis.AlertThresholdRepository;
 import com.jitrace.app.consumer.scananalysis.CheckConcern;
-import com.jitrace.app.consumer.scananalysis.SightingRepository;
+import com.jitrace.app.consumer.scananalysis.CheckSightingRepository;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.goods.mark.GoodsMarkedEvent;
 import com.jitrace.app.governance.territory.TerritoryBackdatedEvent;
@@ -27,9 +27,9 @@ class GoodsMarkAlertListener implements DomainEventListener {
     private final AlertRecorder alertRecorder;
     private final AlertDetectionQueries alertDetectionQueries;
     private final DiversionDetector.Factory diversionsFactory;
-    private final LostGoodsDetector lostGoodsDetector;
+    private final ResurfacedGoodsDetector resurfacedGoodsDetector;
     private final AlertThresholdRepository alertThresholdRepository;
-    private final SightingRepository.Factory sightingRepositoryFactory;
+    private final CheckSightingRepository.Factory sightingRepositoryFactory;
 
     @Inject
     GoodsMarkAlertListener(
@@ -37,14 +37,14 @@ class GoodsMarkAlertListener implements DomainEventListener {
             AlertRecorder alertRecorder,
             AlertDetectionQueries alertDetectionQueries,
             DiversionDetector.Factory diversionsFactory,
-            LostGoodsDetector lostGoodsDetector,
+            ResurfacedGoodsDetector resurfacedGoodsDetector,
             AlertThresholdRepository alertThresholdRepository,
-            SightingRepository.Factory sightingRepositoryFactory) {
+            CheckSightingRepository.Factory sightingRepositoryFactory) {
         this.databases = databases;
         this.alertRecorder = alertRecorder;
         this.alertDetectionQueries = alertDetectionQueries;
         this.diversionsFactory = diversionsFactory;
-        this.lostGoodsDetector = lostGoodsDetector;
+        this.resurfacedGoodsDetector = resurfacedGoodsDetector;
         this.alertThresholdRepository = alertThresholdRepository;
         this.sightingRepositoryFactory = sightingRepositoryFactory;
     }
@@ -68,17 +68,18 @@ class GoodsMarkAlertListener implements DomainEventListener {
                         event.as(TerritoryBackdatedEvent.class));
                 return Result.DONE;
             }
-            SightingRepository lost =
+            CheckSightingRepository lost =
                     alertDetectionQueries.sightingsOfLostGoods().with(CheckConcern.OUTSIDE);
-            SightingRepository testers = sightingRepositoryFactory.ofTesters().with(CheckConcern.OUTSIDE);
-            List<SightingRepository.PartnerLot> lots =
+            CheckSightingRepository testers =
+                    sightingRepositoryFactory.ofTesters().with(CheckConcern.OUTSIDE);
+            List<CheckSightingRepository.PartnerLot> lots =
                     Stream.concat(lost.lots().stream(), testers.lots().stream()).toList();
             lost.changeTo(CheckConcern.LOST);
             testers.delete();
             judgeAgain(diversionsFactory.create(alertThresholdRepository.find(), event.happenedAt()), lots);
 
-            alertRecorder.replace(AlertKind.LOST_GOODS_CHECKED, lostGoodsDetector.checked());
-            alertRecorder.replace(AlertKind.LOST_GOODS_RECORDED, lostGoodsDetector.recorded());
+            alertRecorder.replace(AlertKind.LOST_GOODS_CHECKED, resurfacedGoodsDetector.checked());
+            alertRecorder.replace(AlertKind.LOST_GOODS_RECORDED, resurfacedGoodsDetector.recorded());
             alertDetectionQueries
                     .openAlertsOfTesters()
                     .forEach(alert -> alertRecorder.end(
@@ -88,25 +89,25 @@ class GoodsMarkAlertListener implements DomainEventListener {
     }
 
     private void excuse(DiversionDetector diversions, TerritoryBackdatedEvent territory) {
-        SightingRepository outside = alertDetectionQueries
+        CheckSightingRepository outside = alertDetectionQueries
                 .sightingsSince(territory.party(), territory.from())
                 .with(CheckConcern.OUTSIDE);
-        SightingRepository fitting = outside.inAreas(outside.places(Integer.MAX_VALUE).stream()
+        CheckSightingRepository fitting = outside.inAreas(outside.places(Integer.MAX_VALUE).stream()
                 .filter(place -> AreaHierarchy.overlap(territory.areas(), place))
                 .toList());
-        List<SightingRepository.PartnerLot> lots = fitting.lots();
+        List<CheckSightingRepository.PartnerLot> lots = fitting.lots();
         fitting.abroad().delete();
         fitting.changeTo(CheckConcern.NONE);
         judgeAgain(diversions, lots);
     }
 
-    private void judgeAgain(DiversionDetector diversions, List<SightingRepository.PartnerLot> lots) {
+    private void judgeAgain(DiversionDetector diversions, List<CheckSightingRepository.PartnerLot> lots) {
 
         List<String> subjects = lots.stream()
                 .flatMap(lot -> Stream.of(lot.holder(), SightingFindingFactory.subject(lot)))
                 .toList();
         Set<String> holders =
-                lots.stream().map(SightingRepository.PartnerLot::holder).collect(Collectors.toSet());
+                lots.stream().map(CheckSightingRepository.PartnerLot::holder).collect(Collectors.toSet());
         List<Alert> concerned = alertDetectionQueries.openDiversions().stream()
                 .filter(alert -> alert.finding().destination().isPresent()
                         ? holders.contains(alert.finding().partner())

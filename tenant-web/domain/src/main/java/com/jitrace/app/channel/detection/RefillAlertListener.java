@@ -6,9 +6,9 @@ import com.jitrace.app.channel.alert.AlertRecorder;
 import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.consumer.scananalysis.OpenedItemCheckedEvent;
 import com.jitrace.app.consumer.unsealing.ItemUnsealing;
-import com.jitrace.app.consumer.unsealing.UnsealingCheckRepository;
-import com.jitrace.app.consumer.unsealing.UnsealingCheckRepository.LaterCheck;
-import com.jitrace.app.consumer.unsealing.UnsealingRepository;
+import com.jitrace.app.consumer.unsealing.OpenedItemCheckRepository;
+import com.jitrace.app.consumer.unsealing.OpenedItemCheckRepository.LaterCheck;
+import com.jitrace.app.consumer.unsealing.OpenedItemRepository;
 import com.jitrace.app.consumer.unsealing.UnsealingWithdrawnEvent;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.organisation.event.DomainEventListener;
@@ -33,19 +33,19 @@ class RefillAlertListener implements DomainEventListener {
     private static final int MEDIUM_FROM_ITEMS = 3;
 
     private final Databases databases;
-    private final UnsealingRepository unsealings;
-    private final UnsealingCheckRepository checks;
+    private final OpenedItemRepository openedItemRepository;
+    private final OpenedItemCheckRepository openedItemCheckRepository;
     private final AlertRecorder alertRecorder;
 
     @Inject
     RefillAlertListener(
             Databases databases,
-            UnsealingRepository unsealings,
-            UnsealingCheckRepository checks,
+            OpenedItemRepository openedItemRepository,
+            OpenedItemCheckRepository openedItemCheckRepository,
             AlertRecorder alertRecorder) {
         this.databases = databases;
-        this.unsealings = unsealings;
-        this.checks = checks;
+        this.openedItemRepository = openedItemRepository;
+        this.openedItemCheckRepository = openedItemCheckRepository;
         this.alertRecorder = alertRecorder;
     }
 
@@ -66,7 +66,7 @@ class RefillAlertListener implements DomainEventListener {
                 note(event.as(OpenedItemCheckedEvent.class), event.happenedAt());
             } else {
                 UnsealingWithdrawnEvent withdrawn = event.as(UnsealingWithdrawnEvent.class);
-                checks.delete(withdrawn.batch(), withdrawn.item());
+                openedItemCheckRepository.delete(withdrawn.batch(), withdrawn.item());
                 alertRecorder.end(
                         AlertKind.CHECKS_AFTER_SALE, AlertFinding.subjectOfOpened(withdrawn.batch(), withdrawn.item()));
             }
@@ -75,20 +75,20 @@ class RefillAlertListener implements DomainEventListener {
     }
 
     private void note(OpenedItemCheckedEvent check, long now) {
-        Optional<UnsealingRepository.Row> first = unsealings.find(check.batch(), check.item());
-        if (first.filter(UnsealingRepository.Row::withdrawn).isEmpty()) {
-            checks.add(
+        Optional<OpenedItemRepository.Row> first = openedItemRepository.find(check.batch(), check.item());
+        if (first.filter(OpenedItemRepository.Row::withdrawn).isEmpty()) {
+            openedItemCheckRepository.add(
                     check.batch(),
                     check.item(),
                     check.partner(),
                     new LaterCheck(Duration.ofDays(check.epochDay()).toMillis(), check.area(), check.withHiddenCode()));
-            alertRecorder.raise(finding(check, first.flatMap(UnsealingRepository.Row::inForce), now));
+            alertRecorder.raise(finding(check, first.flatMap(OpenedItemRepository.Row::inForce), now));
         }
     }
 
     /** Anybody can check an empty bottle, so without its hidden code the alert is weak and names no partner. */
     private AlertFinding finding(OpenedItemCheckedEvent check, Optional<ItemUnsealing> first, long now) {
-        List<LaterCheck> all = checks.of(check.batch(), check.item());
+        List<LaterCheck> all = openedItemCheckRepository.of(check.batch(), check.item());
         List<String> places = all.stream()
                 .map(LaterCheck::area)
                 .filter(area -> !area.isEmpty())
@@ -100,7 +100,8 @@ class RefillAlertListener implements DomainEventListener {
                 !openedIn.isEmpty() && places.stream().anyMatch(area -> !AreaHierarchy.overlap(area, openedIn));
         long ofPartner = check.partner().isEmpty()
                 ? 0
-                : checks.countUsedAgain(check.partner(), now - AlertFinding.PARTNER_PERIOD.toMillis());
+                : openedItemCheckRepository.countUsedAgain(
+                        check.partner(), now - AlertFinding.PARTNER_PERIOD.toMillis());
 
         List<AlertFinding.Reason> reasons = new ArrayList<>();
         first.map(ItemUnsealing::openedOn)

@@ -28,7 +28,7 @@ public class ShipmentAlertListener implements DomainEventListener {
     private final AlertRecorder alertRecorder;
     private final Clock clock;
     private final AlertDetectionQueries alertDetectionQueries;
-    private final LostGoodsDetector lostGoodsDetector;
+    private final ResurfacedGoodsDetector resurfacedGoodsDetector;
 
     @Inject
     ShipmentAlertListener(
@@ -36,12 +36,12 @@ public class ShipmentAlertListener implements DomainEventListener {
             AlertRecorder alertRecorder,
             Clock clock,
             AlertDetectionQueries alertDetectionQueries,
-            LostGoodsDetector lostGoodsDetector) {
+            ResurfacedGoodsDetector resurfacedGoodsDetector) {
         this.databases = databases;
         this.alertRecorder = alertRecorder;
         this.clock = clock;
         this.alertDetectionQueries = alertDetectionQueries;
-        this.lostGoodsDetector = lostGoodsDetector;
+        this.resurfacedGoodsDetector = resurfacedGoodsDetector;
     }
 
     @Override
@@ -65,7 +65,7 @@ public class ShipmentAlertListener implements DomainEventListener {
         databases.inTransaction(brand, () -> {
             alertRecorder.replace(AlertKind.NOT_ARRIVED, alertDetectionQueries.missingDeliveries());
             alertRecorder.replace(AlertKind.LATE_SHIPMENT, late());
-            alertRecorder.replace(AlertKind.LOST_GOODS_RECORDED, lostGoodsDetector.recorded());
+            alertRecorder.replace(AlertKind.LOST_GOODS_RECORDED, resurfacedGoodsDetector.recorded());
             alertRecorder.endFaded();
             return true;
         });

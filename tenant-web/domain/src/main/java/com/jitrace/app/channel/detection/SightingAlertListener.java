@@ -6,9 +6,9 @@ import com.jitrace.app.channel.alert.AlertRecorder;
 import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.consumer.scananalysis.AlertThresholdRepository;
 import com.jitrace.app.consumer.scananalysis.CheckConcern;
-import com.jitrace.app.consumer.scananalysis.GoodsSightedEvent;
-import com.jitrace.app.consumer.scananalysis.SightingConfirmedEvent;
-import com.jitrace.app.consumer.scananalysis.SightingRepository;
+import com.jitrace.app.consumer.scananalysis.CheckSightingRepository;
+import com.jitrace.app.consumer.scananalysis.SightingCorroboratedEvent;
+import com.jitrace.app.consumer.scananalysis.SuspiciousCheckEvent;
 import com.jitrace.app.goods.arrival.DeliveryStateQueries;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
@@ -32,7 +32,7 @@ class SightingAlertListener implements DomainEventListener {
     private final AlertRecorder alertRecorder;
     private final AlertDetectionQueries alertDetectionQueries;
     private final DiversionDetector.Factory diversionsFactory;
-    private final LostGoodsDetector lostGoodsDetector;
+    private final ResurfacedGoodsDetector resurfacedGoodsDetector;
     private final AlertThresholdRepository alertThresholdRepository;
     private final DeliveryStateQueries.Factory arrivalQueriesFactory;
 
@@ -42,14 +42,14 @@ class SightingAlertListener implements DomainEventListener {
             AlertRecorder alertRecorder,
             AlertDetectionQueries alertDetectionQueries,
             DiversionDetector.Factory diversionsFactory,
-            LostGoodsDetector lostGoodsDetector,
+            ResurfacedGoodsDetector resurfacedGoodsDetector,
             AlertThresholdRepository alertThresholdRepository,
             DeliveryStateQueries.Factory arrivalQueriesFactory) {
         this.databases = databases;
         this.alertRecorder = alertRecorder;
         this.alertDetectionQueries = alertDetectionQueries;
         this.diversionsFactory = diversionsFactory;
-        this.lostGoodsDetector = lostGoodsDetector;
+        this.resurfacedGoodsDetector = resurfacedGoodsDetector;
         this.alertThresholdRepository = alertThresholdRepository;
         this.arrivalQueriesFactory = arrivalQueriesFactory;
     }
@@ -61,14 +61,14 @@ class SightingAlertListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(GoodsSightedEvent.TYPE, GoodsSightedEvent.OF_SOLD_TYPE, SightingConfirmedEvent.TYPE);
+        return Set.of(SuspiciousCheckEvent.TYPE, SuspiciousCheckEvent.OF_SOLD_TYPE, SightingCorroboratedEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
-        GoodsSightedEvent sighted = event.type().equals(SightingConfirmedEvent.TYPE)
-                ? event.as(SightingConfirmedEvent.class).sighting()
-                : event.as(GoodsSightedEvent.class);
+        SuspiciousCheckEvent sighted = event.type().equals(SightingCorroboratedEvent.TYPE)
+                ? event.as(SightingCorroboratedEvent.class).sighting()
+                : event.as(SuspiciousCheckEvent.class);
         return databases.inTransaction(organisation, () -> {
             // first, so that the items of this alert do not count as scattered too
             if (sighted.concern().equals(CheckConcern.OUTSIDE.name())) {
@@ -84,18 +84,18 @@ class SightingAlertListener implements DomainEventListener {
         });
     }
 
-    private Stream<AlertFinding> findings(GoodsSightedEvent sighted, long now) {
+    private Stream<AlertFinding> findings(SuspiciousCheckEvent sighted, long now) {
         CheckConcern concern = CheckConcern.valueOf(sighted.concern());
-        SightingRepository.PartnerLot lot = SightingRepository.PartnerLot.of(sighted);
-        SightingRepository ofLot = alertDetectionQueries.sightingsOf(lot).with(concern);
-        SightingRepository ofBatch =
+        CheckSightingRepository.PartnerLot lot = CheckSightingRepository.PartnerLot.of(sighted);
+        CheckSightingRepository ofLot = alertDetectionQueries.sightingsOf(lot).with(concern);
+        CheckSightingRepository ofBatch =
                 alertDetectionQueries.sightingsOfBatch(sighted.batch()).with(concern);
         return switch (concern) {
             case NONE -> Stream.empty();
             case OUTSIDE -> diversionsFactory.create(alertThresholdRepository.find(), now).afterCheckOf(lot).stream();
             case SOLD ->
                 diversionsFactory.create(alertThresholdRepository.find(), now).ofSales(sighted.holder()).stream();
-            case LOST -> lostGoodsDetector.checked().stream();
+            case LOST -> resurfacedGoodsDetector.checked().stream();
             case MISSING ->
                 Stream.of(SightingFindingFactory.backedBy(
                         ofLot,
@@ -123,7 +123,7 @@ class SightingAlertListener implements DomainEventListener {
     }
 
     /** A silent partner has probably sold the goods long ago. */
-    private AlertFinding ofEndedPartner(SightingRepository.PartnerLot lot, SightingRepository sightings) {
+    private AlertFinding ofEndedPartner(CheckSightingRepository.PartnerLot lot, CheckSightingRepository sightings) {
         AlertFinding.Extent extent = SightingFindingFactory.extent(sightings);
         boolean silent =
                 !arrivalQueriesFactory.silentAmong(List.of(lot.holder())).isEmpty();
@@ -137,8 +137,8 @@ class SightingAlertListener implements DomainEventListener {
 
     private static AlertFinding ofBatch(
             AlertKind kind,
-            GoodsSightedEvent sighted,
-            SightingRepository sightings,
+            SuspiciousCheckEvent sighted,
+            CheckSightingRepository sightings,
             AlertFinding.Extent extent,
             boolean weak) {
         return SightingFindingFactory.backedBy(

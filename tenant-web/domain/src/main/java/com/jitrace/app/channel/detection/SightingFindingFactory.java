@@ -3,7 +3,7 @@ package com.jitrace.app.channel.detection;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertStrength;
-import com.jitrace.app.consumer.scananalysis.SightingRepository;
+import com.jitrace.app.consumer.scananalysis.CheckSightingRepository;
 import java.util.List;
 
 /** Makes findings of sightings. */
@@ -12,27 +12,27 @@ final class SightingFindingFactory {
 
     private SightingFindingFactory() {}
 
-    static AlertFinding.Extent extent(SightingRepository sightings) {
-        SightingRepository.Sum sum = sightings.sum();
+    static AlertFinding.Extent extent(CheckSightingRepository sightings) {
+        CheckSightingRepository.Sum sum = sightings.sum();
         return new AlertFinding.Extent(sum.items(), sum.times(), sightings.places(AlertFinding.PLACES_MAX));
     }
 
-    static AlertStrength byVoices(SightingRepository sightings) {
+    static AlertStrength byVoices(CheckSightingRepository sightings) {
         return sightings.voices() >= STRONG_FROM_VOICES ? AlertStrength.STRONG : AlertStrength.MEDIUM;
     }
 
     /** The finding as far as the sources of these sightings back it. */
-    static AlertFinding backedBy(SightingRepository sightings, AlertFinding finding) {
+    static AlertFinding backedBy(CheckSightingRepository sightings, AlertFinding finding) {
         return sightings.areOfOneSource() ? finding.uncorroborated() : finding;
     }
 
-    static String subject(SightingRepository.PartnerLot lot) {
+    static String subject(CheckSightingRepository.PartnerLot lot) {
         return String.join(" ", lot.holder(), lot.productId(), lot.ref(), lot.lot());
     }
 
     static AlertFinding ofLot(
             AlertKind kind,
-            SightingRepository.PartnerLot lot,
+            CheckSightingRepository.PartnerLot lot,
             AlertStrength strength,
             AlertFinding.Extent extent,
             List<AlertFinding.Reason> reasons) {

@@ -14,9 +14,9 @@ import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.PartnerReportedSteps;
+import com.jitrace.app.sync.readmodel.MovementOnBehalfDetector;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -114,10 +114,10 @@ class SuspectedCodeAlertListener implements DomainEventListener {
         if (!state.status().equals(ItemState.SOLD)) {
             return state.custody().holder();
         }
-        List<ItemEvent> way = readModelQueries.journey(ref, index);
+        List<ItemJourneyStep> way = readModelQueries.journey(ref, index);
         for (int at = way.size() - 1; at >= 0; at--) {
             if (way.get(at).prior().status().equals(ItemState.RELEASED)) {
-                String reported = new PartnerReportedSteps(way).partner(at);
+                String reported = new MovementOnBehalfDetector(way).partner(at);
                 return reported.isEmpty() ? way.get(at).prior().custody().holder() : reported;
             }
         }

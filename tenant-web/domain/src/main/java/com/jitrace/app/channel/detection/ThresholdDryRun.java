@@ -3,10 +3,10 @@ package com.jitrace.app.channel.detection;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.consumer.scananalysis.AlertThresholds;
 import com.jitrace.app.consumer.scananalysis.CheckConcern;
+import com.jitrace.app.consumer.scananalysis.CheckSightingRepository;
 import com.jitrace.app.consumer.scananalysis.DestinationCheckShare;
 import com.jitrace.app.consumer.scananalysis.DiversionDestinationQueries;
 import com.jitrace.app.consumer.scananalysis.ScoreReplayQueries;
-import com.jitrace.app.consumer.scananalysis.SightingRepository;
 import com.jitrace.app.consumer.scananalysis.SuspicionLevel;
 import com.jitrace.app.sync.readmodel.StockQueries;
 import java.time.Duration;
@@ -73,7 +73,7 @@ public record ThresholdDryRun(
             long today) {
         DiversionDetector present =
                 diversionsFactory.create(thresholds, Duration.ofDays(today).toMillis());
-        Set<SightingRepository.PartnerLot> lots =
+        Set<CheckSightingRepository.PartnerLot> lots =
                 alertDetectionQueries.sightingsOfLastDays(today, DAYS).with(CheckConcern.OUTSIDE).lots().stream()
                         .filter(lot -> present.ofLot(lot).isPresent())
                         .collect(Collectors.toCollection(HashSet::new));

@@ -5,7 +5,7 @@ import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRecorder;
 import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.goods.transport.Transport;
-import com.jitrace.app.goods.transport.TransportJudgedEvent;
+import com.jitrace.app.goods.transport.TransportPlausibilityChangedEvent;
 import com.jitrace.app.goods.transport.TransportRepository;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
@@ -46,12 +46,12 @@ class TransportAlertListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(TransportJudgedEvent.TYPE);
+        return Set.of(TransportPlausibilityChangedEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
-        String id = event.as(TransportJudgedEvent.class).transport();
+        String id = event.as(TransportPlausibilityChangedEvent.class).transport();
         return databases.inTransaction(brand, () -> {
             transportRepository
                     .find(id)

@@ -1,6 +1,6 @@
 package com.jitrace.app.channel.evidence;
 
-import com.jitrace.app.channel.casefacts.CaseItems;
+import com.jitrace.app.channel.casefacts.AlertCaseItems;
 import com.jitrace.app.channel.casefacts.DailyCheckCount;
 import com.jitrace.app.consumer.report.ReportWithAttachments;
 import com.jitrace.app.text.ItemNumberRange;
@@ -14,7 +14,7 @@ import java.util.List;
  * @param validators how many keep the chain now
  */
 record EvidenceFacts(
-        CaseItems items,
+        AlertCaseItems items,
         List<DailyCheckCount> checks,
         List<ItemNumberRange> seen,
         List<ReportWithAttachments> reports,

@@ -2,13 +2,13 @@ package com.jitrace.app.channel.evidence;
 
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertWording;
+import com.jitrace.app.channel.casefacts.AlertCaseItems;
 import com.jitrace.app.channel.casefacts.CaseItemGroup;
-import com.jitrace.app.channel.casefacts.CaseItems;
+import com.jitrace.app.channel.casework.AlertCaseActionKind;
 import com.jitrace.app.channel.casework.CaseFile;
-import com.jitrace.app.channel.casework.CaseStepKind;
 import com.jitrace.app.channel.casework.CaseTimelineEntry;
 import com.jitrace.app.consumer.report.ProblemReport;
-import com.jitrace.app.consumer.report.ReportDescription;
+import com.jitrace.app.consumer.report.ProblemReportDescription;
 import com.jitrace.app.consumer.report.ReportWithAttachments;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.pdf.PdfDocument;
@@ -72,7 +72,7 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
     }
 
     private void items(PdfDocument paper) {
-        CaseItems items = facts.items();
+        AlertCaseItems items = facts.items();
         String unit = file.alert().productUnit();
         paper.heading(text.sayCounting(unit, "evidence.items", items.count()));
         if (items.lines().isEmpty()) {
@@ -150,7 +150,7 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
         }
         for (ReportWithAttachments one : facts.reports()) {
             ProblemReport report = one.report();
-            ReportDescription words = report.words();
+            ProblemReportDescription words = report.words();
             paper.fact(
                     MinuteFormat.of(report.reportedAt()),
                     text.say("reports.one", report.reference()) + " · " + text.say("report.kind." + words.kind()));
@@ -173,9 +173,11 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
     }
 
     private void statements(PdfDocument paper, boolean withNotes) {
-        Set<CaseStepKind> printed = EnumSet.of(CaseStepKind.ASKED, CaseStepKind.ANSWERED, CaseStepKind.DECIDED);
+        Set<AlertCaseActionKind> printed =
+                EnumSet.of(AlertCaseActionKind.ASKED, AlertCaseActionKind.ANSWERED, AlertCaseActionKind.DECIDED);
         List<CaseTimelineEntry> entries = file.entries().stream()
-                .filter(entry -> printed.contains(entry.step()) || (withNotes && entry.step() == CaseStepKind.NOTE))
+                .filter(entry ->
+                        printed.contains(entry.step()) || (withNotes && entry.step() == AlertCaseActionKind.NOTE))
                 .toList();
         if (!entries.isEmpty()) {
             paper.heading(text.say("evidence.statements"));
@@ -199,7 +201,10 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
         paper.heading(text.say("evidence.proofs"));
         if (proofs.all().size() < facts.items().count()) {
             paper.paragraph(text.say(
-                    "evidence.proofs-cut", proofs.all().size(), facts.items().count(), EvidenceService.PROOFS_MAX));
+                    "evidence.proofs-cut",
+                    proofs.all().size(),
+                    facts.items().count(),
+                    AlertEvidenceFileService.PROOFS_MAX));
         }
         if (proofs.all().isEmpty()) {
             paper.note(text.say("evidence.proofs-none"));

@@ -4,8 +4,8 @@ import com.jitrace.app.consumer.reportpdf.VerdictSnapshotService;
 import com.jitrace.app.consumer.verification.VerdictProofBuilder;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.BaseUrl;
-import com.jitrace.app.goods.code.CodeRevealService;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.pdf.PdfAttachment;
 import com.jitrace.app.text.ItemNumberRange;
@@ -25,18 +25,18 @@ class ItemProofFileWriter {
     /** @param verifier address of the program */
     record Proofs(List<ItemProof> all, String chainId, String verifier) {}
 
-    private final CodeRevealService codeRevealService;
+    private final ItemCodeAccessService itemCodeAccessService;
     private final VerdictSnapshotService verdictSnapshotService;
     private final VerdictProofBuilder verdictProofBuilder;
     private final BaseUrl baseUrl;
 
     @Inject
     ItemProofFileWriter(
-            CodeRevealService codeRevealService,
+            ItemCodeAccessService itemCodeAccessService,
             VerdictSnapshotService verdictSnapshotService,
             VerdictProofBuilder verdictProofBuilder,
             BaseUrl baseUrl) {
-        this.codeRevealService = codeRevealService;
+        this.itemCodeAccessService = itemCodeAccessService;
         this.verdictSnapshotService = verdictSnapshotService;
         this.verdictProofBuilder = verdictProofBuilder;
         this.baseUrl = baseUrl;
@@ -46,7 +46,7 @@ class ItemProofFileWriter {
     Proofs of(OrganisationId brand, List<ItemNumberRange> items, Texts text) {
         List<ItemProof> all = items.stream()
                 .flatMap(item ->
-                        codeRevealService
+                        itemCodeAccessService
                                 .item(brand, item.ref(), item.first())
                                 .map(issued -> proof(item, issued, text))
                                 .stream())

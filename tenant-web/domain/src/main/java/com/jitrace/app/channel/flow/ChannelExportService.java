@@ -3,7 +3,7 @@ package com.jitrace.app.channel.flow;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.table.CsvLine;
+import com.jitrace.app.table.CsvLineWriter;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -27,11 +27,11 @@ public class ChannelExportService {
         this.channelViewService = channelViewService;
     }
 
-    public String csv(ChannelTableKind table, ChannelFilter filter, Language language) {
+    public String csv(ChannelTableKind table, ChannelMapFilter filter, Language language) {
         Texts texts = Texts.in(language);
         Stream<String> header = Stream.of(columns(table).split(" ")).map(column -> texts.say("flows.column." + column));
         return BYTE_ORDER_MARK
-                + CsvLine.of(header.toList())
+                + CsvLineWriter.of(header.toList())
                 + String.join("", lines(table, filter, texts).toList());
     }
 
@@ -46,7 +46,7 @@ public class ChannelExportService {
         };
     }
 
-    private Stream<String> lines(ChannelTableKind table, ChannelFilter filter, Texts texts) {
+    private Stream<String> lines(ChannelTableKind table, ChannelMapFilter filter, Texts texts) {
         return switch (table) {
             case PLACES, CITIES ->
                 (table == ChannelTableKind.PLACES
@@ -93,10 +93,10 @@ public class ChannelExportService {
         Stream<String> numbers = LongStream.of(
                         checks.all(), checks.named(), checks.guessed(), outside.items(), outside.guessed())
                 .mapToObj(Long::toString);
-        return CsvLine.of(Stream.concat(names.stream(), numbers).toList());
+        return CsvLineWriter.of(Stream.concat(names.stream(), numbers).toList());
     }
 
     private static String line(Object... cells) {
-        return CsvLine.of(Stream.of(cells).map(Object::toString).toList());
+        return CsvLineWriter.of(Stream.of(cells).map(Object::toString).toList());
     }
 }

@@ -27,7 +27,7 @@ public class ChannelViewService {
     private final CurrentUser user;
     private final Clock clock;
     private final ChannelFilterOptionQueries channelFilterOptionQueries;
-    private final ChannelCheckSumQueries.Factory channelQueriesFactory;
+    private final FilteredCheckTotalQueries.Factory channelQueriesFactory;
     private final ItemCheckRepository itemCheckRepository;
 
     @Inject
@@ -36,7 +36,7 @@ public class ChannelViewService {
             CurrentUser user,
             Clock clock,
             ChannelFilterOptionQueries channelFilterOptionQueries,
-            ChannelCheckSumQueries.Factory channelQueriesFactory,
+            FilteredCheckTotalQueries.Factory channelQueriesFactory,
             ItemCheckRepository itemCheckRepository) {
         this.databases = databases;
         this.user = user;
@@ -47,47 +47,47 @@ public class ChannelViewService {
     }
 
     /** The place with the most checks first. */
-    public List<PlaceCheckSum> places(ChannelFilter filter) {
-        return read(filter, ChannelCheckSumQueries::places);
+    public List<PlaceCheckTotal> places(ChannelMapFilter filter) {
+        return read(filter, FilteredCheckTotalQueries::places);
     }
 
     /** The same for the checks whose city is known. */
-    public List<PlaceCheckSum> cities(ChannelFilter filter) {
-        return read(filter, ChannelCheckSumQueries::cities);
+    public List<PlaceCheckTotal> cities(ChannelMapFilter filter) {
+        return read(filter, FilteredCheckTotalQueries::cities);
     }
 
     /** Like {@link #flows}, with a city at each end where it is known. */
-    public List<RegionalGoodsFlow> cityFlows(ChannelFilter filter) {
-        return read(filter, ChannelCheckSumQueries::cityFlows);
+    public List<OutOfTerritoryGoodsFlow> cityFlows(ChannelMapFilter filter) {
+        return read(filter, FilteredCheckTotalQueries::cityFlows);
     }
 
     /** Between regions, the flow with the most items first. */
-    public List<RegionalGoodsFlow> flows(ChannelFilter filter) {
-        return read(filter, ChannelCheckSumQueries::flows);
+    public List<OutOfTerritoryGoodsFlow> flows(ChannelMapFilter filter) {
+        return read(filter, FilteredCheckTotalQueries::flows);
     }
 
     /** The partners that are suspected of diversion, the one with most items outside its territory first. */
-    public List<PartnerDiversionRank> partners(ChannelFilter filter) {
-        return read(filter, ChannelCheckSumQueries::partners);
+    public List<PartnerDiversionRank> partners(ChannelMapFilter filter) {
+        return read(filter, FilteredCheckTotalQueries::partners);
     }
 
     /** The first so many of {@link #partners}, which takes less time. */
-    public List<PartnerDiversionRank> leaders(ChannelFilter filter, int rowsMax) {
+    public List<PartnerDiversionRank> leaders(ChannelMapFilter filter, int rowsMax) {
         return read(filter, queries -> queries.leaders(rowsMax));
     }
 
     /** Each day of the period, the oldest first. */
-    public List<DailyCheckSum> days(ChannelFilter filter) {
-        return read(filter, ChannelCheckSumQueries::days);
+    public List<DailyCheckTotals> days(ChannelMapFilter filter) {
+        return read(filter, FilteredCheckTotalQueries::days);
     }
 
     /** An item that was checked at several places counts once. */
-    public OutOfTerritoryItems outside(ChannelFilter filter) {
-        return read(filter, ChannelCheckSumQueries::allOutside);
+    public OutOfTerritoryItems outside(ChannelMapFilter filter) {
+        return read(filter, FilteredCheckTotalQueries::allOutside);
     }
 
     /** The filter's own product and partner come first, so that they are among a long list's choices. */
-    public Choices choices(ChannelFilter filter) {
+    public Choices choices(ChannelMapFilter filter) {
         return databases.inTransaction(
                 user.required().organisation(),
                 () -> new Choices(
@@ -98,7 +98,7 @@ public class ChannelViewService {
                                 .toList()));
     }
 
-    private <T> T read(ChannelFilter filter, Function<ChannelCheckSumQueries, T> query) {
+    private <T> T read(ChannelMapFilter filter, Function<FilteredCheckTotalQueries, T> query) {
         long today = Duration.ofMillis(clock.millis()).toDays();
         return databases.inTransaction(
                 user.required().organisation(), () -> query.apply(channelQueriesFactory.untilToday(filter, today)));

@@ -7,7 +7,7 @@ import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.channel.casefacts.CaseItemGroup;
 import com.jitrace.app.channel.casefacts.SellerVisitItemQueries;
-import com.jitrace.app.channel.casework.CaseStepKind;
+import com.jitrace.app.channel.casework.AlertCaseActionKind;
 import com.jitrace.app.channel.casework.CaseTimelineEntry;
 import com.jitrace.app.channel.casework.CaseTimelineRepository;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
@@ -138,7 +138,7 @@ public class SellerInspectionService {
                 caseTimelineRepository.add(
                         id,
                         new CaseTimelineEntry(
-                                CaseStepKind.NOTE,
+                                AlertCaseActionKind.NOTE,
                                 unitOfWork.user().displayName(),
                                 "",
                                 visit.words(),

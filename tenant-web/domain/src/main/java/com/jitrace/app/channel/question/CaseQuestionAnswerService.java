@@ -54,7 +54,7 @@ public class CaseQuestionAnswerService {
                     .answer(words.strip(), Instant.ofEpochMilli(unitOfWork.now()))) {
                 return CaseStepResult.ALREADY_ANSWERED;
             }
-            eventPublisher.publish(new BrandAnsweredEvent(question.get()));
+            eventPublisher.publish(new BrandQuestionAnsweredEvent(question.get()));
             return CaseStepResult.DONE;
         });
     }

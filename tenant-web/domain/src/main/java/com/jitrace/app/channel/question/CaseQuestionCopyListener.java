@@ -1,6 +1,6 @@
 package com.jitrace.app.channel.question;
 
-import com.jitrace.app.channel.casework.CaseStepKind;
+import com.jitrace.app.channel.casework.AlertCaseActionKind;
 import com.jitrace.app.channel.casework.CaseTimelineEntry;
 import com.jitrace.app.channel.casework.CaseTimelineRepository;
 import com.jitrace.app.organisation.account.Role;
@@ -50,7 +50,7 @@ class CaseQuestionCopyListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(PartnerAskedEvent.TYPE, BrandAnsweredEvent.TYPE);
+        return Set.of(PartnerAskedEvent.TYPE, BrandQuestionAnsweredEvent.TYPE);
     }
 
     @Override
@@ -58,7 +58,7 @@ class CaseQuestionCopyListener implements DomainEventListener {
         boolean asked = event.type().equals(PartnerAskedEvent.TYPE);
         String id = asked
                 ? event.as(PartnerAskedEvent.class).question()
-                : event.as(BrandAnsweredEvent.class).question();
+                : event.as(BrandQuestionAnsweredEvent.class).question();
         PartnerCaseQuestion question = databases
                 .inTransaction(organisation, () -> caseQuestionRepository.find(id))
                 .orElseThrow();
@@ -102,7 +102,7 @@ class CaseQuestionCopyListener implements DomainEventListener {
                             caseTimelineRepository.add(
                                     asker.alert(),
                                     new CaseTimelineEntry(
-                                            CaseStepKind.ANSWERED,
+                                            AlertCaseActionKind.ANSWERED,
                                             asker.partner(),
                                             "",
                                             question.answer(),

@@ -1,7 +1,7 @@
 package com.jitrace.app.channel.question;
 
+import com.jitrace.app.channel.casefacts.AlertCaseItems;
 import com.jitrace.app.channel.casefacts.CaseItemGroup;
-import com.jitrace.app.channel.casefacts.CaseItems;
 import java.util.List;
 
 /**
@@ -32,7 +32,7 @@ public record PartnerCaseQuestion(
         }
 
         public boolean hasUnits() {
-            return new CaseItems(lines, false).hasUnits();
+            return new AlertCaseItems(lines, false).hasUnits();
         }
 
         public int unlisted() {

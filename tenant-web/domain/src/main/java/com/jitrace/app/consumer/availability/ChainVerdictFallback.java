@@ -18,12 +18,12 @@ class ChainVerdictFallback {
     private static final Logger LOG = Logger.getLogger(ChainVerdictFallback.class.getName());
 
     private final ChainGateway chain;
-    private final BatchWarningCache batchWarningCache;
+    private final OutageItemWarningCache outageItemWarningCache;
 
     @Inject
-    ChainVerdictFallback(ChainGateway chain, BatchWarningCache batchWarningCache) {
+    ChainVerdictFallback(ChainGateway chain, OutageItemWarningCache outageItemWarningCache) {
         this.chain = chain;
-        this.batchWarningCache = batchWarningCache;
+        this.outageItemWarningCache = outageItemWarningCache;
     }
 
     /** @param asked gives the code and the time */
@@ -41,7 +41,7 @@ class ChainVerdictFallback {
     private Optional<Verdict> judge(Optional<String> gtin, Code code, Verdict asked) {
         Optional<IssuedItem> issued;
         try {
-            issued = batchWarningCache.locate(code);
+            issued = outageItemWarningCache.locate(code);
         } catch (RuntimeException e) {
             LOG.log(Level.FINE, "the batch's key is not in memory, so only recalls of all its items are found", e);
             return ChainStateItem.read(chain, code.ref(), Optional.empty())
@@ -65,9 +65,9 @@ class ChainVerdictFallback {
             return known.with(VerdictState.CANCELLED, status(item.status()));
         } else if (located.isPresent() && Set.of("", "issued").contains(item.status())) {
             return known.with(VerdictState.NOT_RELEASED, status("issued"));
-        } else if (located.filter(batchWarningCache::isLost).isPresent()) {
+        } else if (located.filter(outageItemWarningCache::isLost).isPresent()) {
             return known.with(VerdictState.MISMATCH, status("lost"));
-        } else if (located.filter(batchWarningCache::isCopied).isPresent()) {
+        } else if (located.filter(outageItemWarningCache::isCopied).isPresent()) {
             return known.with(
                     VerdictState.REPEATED,
                     new Verdict.Reason(Verdict.Question.HISTORY, Verdict.Answer.DIFFERS, "history.copied", ""));

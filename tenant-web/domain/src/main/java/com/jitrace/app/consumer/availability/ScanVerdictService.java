@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.availability;
 
-import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.verification.ProvableVerdict;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictService;
@@ -20,33 +20,34 @@ public class ScanVerdictService {
 
     private final VerdictService verdictService;
     private final ChainVerdictFallback chainVerdictFallback;
-    private final RestoreNoteAdder restoreNoteAdder;
-    private final RecentWarningCache warnings;
+    private final VerdictRestoreCaveatAdder verdictRestoreCaveatAdder;
+    private final RecentlyWarnedCodeCache recentlyWarnedCodeCache;
 
     @Inject
     ScanVerdictService(
             VerdictService verdictService,
             ChainVerdictFallback chainVerdictFallback,
-            RestoreNoteAdder restoreNoteAdder,
-            RecentWarningCache warnings) {
-        this.warnings = warnings;
+            VerdictRestoreCaveatAdder verdictRestoreCaveatAdder,
+            RecentlyWarnedCodeCache recentlyWarnedCodeCache) {
+        this.recentlyWarnedCodeCache = recentlyWarnedCodeCache;
         this.verdictService = verdictService;
         this.chainVerdictFallback = chainVerdictFallback;
-        this.restoreNoteAdder = restoreNoteAdder;
+        this.verdictRestoreCaveatAdder = verdictRestoreCaveatAdder;
     }
 
     /** Call it at the start, once a restore is finished. No restore happens while a node runs. */
     public void readRestores() {
-        restoreNoteAdder.readGaps();
+        verdictRestoreCaveatAdder.readGaps();
     }
 
     /** Like {@link VerdictService#check}. */
-    public Verdict check(Optional<String> gtin, String typed, CheckLocation location, PageVisit visit) {
+    public Verdict check(Optional<String> gtin, String typed, CheckLocation location, CheckVisitorData visit) {
         return completed(gtin, verdictService.check(gtin, typed, location, visit));
     }
 
     /** Like {@link VerdictService#checkToProve}. */
-    public ProvableVerdict checkToProve(Optional<String> gtin, String typed, CheckLocation location, PageVisit visit) {
+    public ProvableVerdict checkToProve(
+            Optional<String> gtin, String typed, CheckLocation location, CheckVisitorData visit) {
         return completed(gtin, verdictService.checkToProve(gtin, typed, location, visit));
     }
 
@@ -56,7 +57,8 @@ public class ScanVerdictService {
     }
 
     /** The same with what the visitor's tap of an NFC tag showed. */
-    public ProvableVerdict verifyToProve(Optional<String> gtin, String typed, CheckLocation location, PageVisit visit) {
+    public ProvableVerdict verifyToProve(
+            Optional<String> gtin, String typed, CheckLocation location, CheckVisitorData visit) {
         return completed(gtin, verdictService.withTag(verdictService.verifyToProve(gtin, typed, location), visit));
     }
 
@@ -64,19 +66,20 @@ public class ScanVerdictService {
     public ProvableVerdict look(String code) {
         ProvableVerdict answer = verdictService.look(code);
         return new ProvableVerdict(
-                restoreNoteAdder.addTo(Optional.empty(), answer.verdict(), gap -> gap.isRecent(answer.verdict())),
+                verdictRestoreCaveatAdder.addTo(
+                        Optional.empty(), answer.verdict(), gap -> gap.isRecent(answer.verdict())),
                 answer.ground(),
                 answer.checked());
     }
 
     /** Like {@link VerdictService#redeemTap}. */
-    public String redeemTap(String typed, String data, String mac, PageVisit visit) {
+    public String redeemTap(String typed, String data, String mac, CheckVisitorData visit) {
         return verdictService.redeemTap(typed, data, mac, visit);
     }
 
     /** For a page that the database cannot complete. The result names no item, so that its page needs no query. */
     public Verdict withoutDatabase(Verdict verdict) {
-        return warnings.addTo(chainVerdictFallback.of(Optional.empty(), verdict));
+        return recentlyWarnedCodeCache.addTo(chainVerdictFallback.of(Optional.empty(), verdict));
     }
 
     private ProvableVerdict completed(Optional<String> gtin, ProvableVerdict answer) {
@@ -85,14 +88,14 @@ public class ScanVerdictService {
 
     private Verdict completed(Optional<String> gtin, Verdict verdict) {
         if (verdict.state() == VerdictState.UNAVAILABLE) {
-            return warnings.addTo(chainVerdictFallback.of(gtin, verdict));
+            return recentlyWarnedCodeCache.addTo(chainVerdictFallback.of(gtin, verdict));
         }
-        warnings.remember(verdict);
+        recentlyWarnedCodeCache.remember(verdict);
         try {
-            return restoreNoteAdder.addTo(gtin, verdict, gap -> true);
+            return verdictRestoreCaveatAdder.addTo(gtin, verdict, gap -> true);
         } catch (JDBCException e) {
             LOG.log(Level.WARNING, "a scan is answered without the database: {0}", e.toString());
-            return warnings.addTo(chainVerdictFallback.of(gtin, verdict));
+            return recentlyWarnedCodeCache.addTo(chainVerdictFallback.of(gtin, verdict));
         }
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.campaign;
 
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.feature.FeatureUsageProbe;
+import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.schema.DatabaseTable;
 import com.jitrace.app.organisation.schema.TableOwner;
 import jakarta.enterprise.context.Dependent;
@@ -20,7 +20,7 @@ class CampaignTables implements TableOwner {
     }
 
     @Produces
-    static FeatureUse useOfCampaign() {
-        return new FeatureUse(Feature.AFTER_SALES, "SELECT 1 FROM campaign");
+    static FeatureUsageProbe useOfCampaign() {
+        return new FeatureUsageProbe(OptionalBrandFeature.AFTER_SALES, "SELECT 1 FROM campaign");
     }
 }

@@ -5,7 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.projection.BatchOwnerRepository;
+import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.readmodel.OwnerHistoryQueries;
 import com.jitrace.app.sync.readmodel.ReadModelCursorRepository;
@@ -45,8 +45,8 @@ public class CredentialStatusListService {
             .expireAfterWrite(LIST_KEPT)
             .build();
     private final Databases databases;
-    private final BatchOwnerRepository batchOwnerRepository;
-    private final CertificateSigningKeys certificateSigningKeys;
+    private final CodeBatchIssuerRepository codeBatchIssuerRepository;
+    private final OwnerCertificateSigningKeys ownerCertificateSigningKeys;
     private final BaseUrl base;
     private final Clock clock;
     private final ReadModelCursorRepository readModelCursorRepository;
@@ -55,15 +55,15 @@ public class CredentialStatusListService {
     @Inject
     CredentialStatusListService(
             Databases databases,
-            BatchOwnerRepository batchOwnerRepository,
-            CertificateSigningKeys certificateSigningKeys,
+            CodeBatchIssuerRepository codeBatchIssuerRepository,
+            OwnerCertificateSigningKeys ownerCertificateSigningKeys,
             BaseUrl base,
             Clock clock,
             ReadModelCursorRepository readModelCursorRepository,
             OwnerHistoryQueries ownerHistoryQueries) {
         this.databases = databases;
-        this.batchOwnerRepository = batchOwnerRepository;
-        this.certificateSigningKeys = certificateSigningKeys;
+        this.codeBatchIssuerRepository = codeBatchIssuerRepository;
+        this.ownerCertificateSigningKeys = ownerCertificateSigningKeys;
         this.base = base;
         this.clock = clock;
         this.readModelCursorRepository = readModelCursorRepository;
@@ -88,7 +88,7 @@ public class CredentialStatusListService {
             return Optional.empty();
         }
         String address = address(ref, purpose, number, jwt);
-        return batchOwnerRepository.owner(ref).map(brand -> {
+        return codeBatchIssuerRepository.owner(ref).map(brand -> {
             Edition edition = new Edition(address, databases.readOnly(brand, readModelCursorRepository::height));
             return signed.get(
                             edition,
@@ -113,7 +113,7 @@ public class CredentialStatusListService {
                 .with("type", "BitstringStatusList")
                 .with("statusPurpose", purpose)
                 .with("encodedList", encoded(set));
-        CredentialIssuer issuer = certificateSigningKeys.forCredentials(brand);
+        CredentialIssuer issuer = ownerCertificateSigningKeys.forCredentials(brand);
         CanonicalJson list = issuer.credential("BitstringStatusListCredential", subject, clock.millis())
                 .with("id", address);
         return jwt ? issuer.asJwt(list) : issuer.withProof(list);

@@ -3,7 +3,7 @@ package com.jitrace.app.consumer.certificate;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -41,8 +41,10 @@ class OwnerCertificateRepository {
                 .execute(session);
     }
 
-    List<Map.Entry<ItemName, String>> findByHash(String sha256) {
+    List<Map.Entry<ItemReference, String>> findByHash(String sha256) {
         return Sql.of("SELECT item, since_entry FROM owner_certificate WHERE sha256 = ?", Sql.ascii(sha256))
-                .list(session, row -> Map.entry(ItemName.parse(row.getString("item")), row.getString("since_entry")));
+                .list(
+                        session,
+                        row -> Map.entry(ItemReference.parse(row.getString("item")), row.getString("since_entry")));
     }
 }

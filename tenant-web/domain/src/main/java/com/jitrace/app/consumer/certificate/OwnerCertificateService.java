@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.certificate;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnableItemFinder;
-import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.ownership.OwnerRequestRefusalReason;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.ownership.SignedOwnerRequest;
 import com.jitrace.app.goods.catalogue.ProductData;
@@ -38,8 +38,8 @@ public class OwnerCertificateService {
 
     private final Databases databases;
     private final OwnableItemFinder ownableItemFinder;
-    private final CertificateSigningKeys certificateSigningKeys;
-    private final CertificatePdf pdfs;
+    private final OwnerCertificateSigningKeys ownerCertificateSigningKeys;
+    private final OwnerCertificatePdf ownerCertificatePdf;
     private final CredentialStatusListService credentialStatusListService;
     private final OwnerCertificateRepository ownerCertificateRepository;
 
@@ -47,14 +47,14 @@ public class OwnerCertificateService {
     OwnerCertificateService(
             Databases databases,
             OwnableItemFinder ownableItemFinder,
-            CertificateSigningKeys certificateSigningKeys,
-            CertificatePdf pdfs,
+            OwnerCertificateSigningKeys ownerCertificateSigningKeys,
+            OwnerCertificatePdf ownerCertificatePdf,
             CredentialStatusListService credentialStatusListService,
             OwnerCertificateRepository ownerCertificateRepository) {
         this.databases = databases;
         this.ownableItemFinder = ownableItemFinder;
-        this.certificateSigningKeys = certificateSigningKeys;
-        this.pdfs = pdfs;
+        this.ownerCertificateSigningKeys = ownerCertificateSigningKeys;
+        this.ownerCertificatePdf = ownerCertificatePdf;
         this.credentialStatusListService = credentialStatusListService;
         this.ownerCertificateRepository = ownerCertificateRepository;
     }
@@ -72,13 +72,14 @@ public class OwnerCertificateService {
     private OwnerRequestResult<byte[]> write(OwnableItem item, ItemOwnership owner, String form, Language language) {
         OrganisationId brand = item.issued().brand();
         if (!FORMS.containsKey(form)) {
-            return OwnerRefusal.WORDS.answer();
+            return OwnerRequestRefusalReason.WORDS.answer();
         } else if (form.equals("pdf")) {
-            return SLOTS.work(() -> pdfs.draw(item, owner, Texts.in(language))
+            return SLOTS.work(() -> ownerCertificatePdf
+                    .draw(item, owner, Texts.in(language))
                     .then(pdf -> OwnerRequestResult.of(
-                            certificateSigningKeys.forPdfs(brand).sign(pdf, Instant.ofEpochMilli(item.now())))));
+                            ownerCertificateSigningKeys.forPdfs(brand).sign(pdf, Instant.ofEpochMilli(item.now())))));
         }
-        CredentialIssuer issuer = certificateSigningKeys.forCredentials(brand);
+        CredentialIssuer issuer = ownerCertificateSigningKeys.forCredentials(brand);
         CanonicalJson credential = issuer.credential("OwnershipCredential", subject(item, owner), item.now())
                 .with("credentialStatus", credentialStatusListService.entries(owner, form.equals("jwt")));
         return OwnerRequestResult.of(form.equals("jwt") ? issuer.asJwt(credential) : issuer.withProof(credential));

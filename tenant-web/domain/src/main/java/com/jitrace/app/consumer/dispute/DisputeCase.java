@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.dispute;
 
 import com.jitrace.app.organisation.persistence.EmptyAsNullConverter;
 import com.jitrace.app.organisation.persistence.EpochMillisConverter;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import jakarta.persistence.Convert;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -71,8 +71,8 @@ public class DisputeCase {
         return id;
     }
 
-    public ItemName getItem() {
-        return ItemName.parse(item);
+    public ItemReference getItem() {
+        return ItemReference.parse(item);
     }
 
     /** Empty if no buyer opened it. */

@@ -4,9 +4,9 @@ import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnableItemFinder;
 import com.jitrace.app.consumer.ownership.OwnerActSubmitter;
 import com.jitrace.app.consumer.ownership.OwnerClaimRightRepository;
-import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.ownership.OwnerRequestRefusalReason;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
-import com.jitrace.app.consumer.ownership.OwnershipQueries;
+import com.jitrace.app.consumer.ownership.OwnershipOutboxQueries;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -41,7 +41,7 @@ public class DisputeDecisionService {
     private final CodeLookup codeLookup;
     private final OwnerDisputeRepository ownerDisputeRepository;
     private final OwnerClaimRightRepository ownerClaimRightRepository;
-    private final OwnershipQueries ownershipQueries;
+    private final OwnershipOutboxQueries ownershipOutboxQueries;
 
     @Inject
     DisputeDecisionService(
@@ -52,7 +52,7 @@ public class DisputeDecisionService {
             CodeLookup codeLookup,
             OwnerDisputeRepository ownerDisputeRepository,
             OwnerClaimRightRepository ownerClaimRightRepository,
-            OwnershipQueries ownershipQueries) {
+            OwnershipOutboxQueries ownershipOutboxQueries) {
         this.codeLookup = codeLookup;
         this.unitOfWork = unitOfWork;
         this.ownableItemFinder = ownableItemFinder;
@@ -60,7 +60,7 @@ public class DisputeDecisionService {
         this.rules = rules;
         this.ownerDisputeRepository = ownerDisputeRepository;
         this.ownerClaimRightRepository = ownerClaimRightRepository;
-        this.ownershipQueries = ownershipQueries;
+        this.ownershipOutboxQueries = ownershipOutboxQueries;
     }
 
     /** The open cases, oldest first, and then the decided ones, newest first. Pages are counted from 0. */
@@ -90,7 +90,7 @@ public class DisputeDecisionService {
     /** The case, if it is open and no step about its item waits for the chain. */
     private Optional<DisputeCase> decidable(String id, OwnableItem item) {
         List<DisputeCase> open = ownerDisputeRepository.openOf(item.id());
-        if (open.stream().anyMatch(dispute -> ownershipQueries.isOnItsWay(dispute.getOutboxId(), item))) {
+        if (open.stream().anyMatch(dispute -> ownershipOutboxQueries.isOnItsWay(dispute.getOutboxId(), item))) {
             return Optional.empty();
         }
         return open.stream().filter(dispute -> dispute.getId().equals(id)).findFirst();
@@ -103,11 +103,11 @@ public class DisputeDecisionService {
                 .flatMap(code -> ownableItemFinder.find(code.value()))
                 .filter(item -> item.issued().brand().equals(unitOfWork.user().organisation()));
         if (found.isEmpty()) {
-            return OwnerRefusal.UNKNOWN_CODE.answer();
+            return OwnerRequestRefusalReason.UNKNOWN_CODE.answer();
         }
         OwnableItem item = found.get();
         if (item.verdict().owner().isEmpty()) {
-            return OwnerRefusal.NO_OWNER.answer();
+            return OwnerRequestRefusalReason.NO_OWNER.answer();
         }
         return ownerActSubmitter.alone(item, () -> {
             if (ownerDisputeRepository.openOf(item.id()).isEmpty()) {
@@ -121,14 +121,14 @@ public class DisputeDecisionService {
     public OwnerRequestResult<DisputeAction> decide(String id, DisputeAction step) {
         RequestOrigin.requireRecentFactor();
         if (step == DisputeAction.MARK && !rules.haveDisputes()) {
-            return OwnerRefusal.RULES_TOO_OLD.answer();
+            return OwnerRequestRefusalReason.RULES_TOO_OLD.answer();
         }
         return files(() -> ownerDisputeRepository.find(AsciiColumn.searchValue(id)).stream()
                         .toList())
                 .stream()
                 .findFirst()
                 .map(file -> ownerActSubmitter.alone(file.item(), () -> take(file, step)))
-                .orElseGet(OwnerRefusal.NOTHING_TO_DO::answer);
+                .orElseGet(OwnerRequestRefusalReason.NOTHING_TO_DO::answer);
     }
 
     private OwnerRequestResult<DisputeAction> take(DisputeFile file, DisputeAction step) {
@@ -136,7 +136,7 @@ public class DisputeDecisionService {
         Optional<DisputeCase> current = decidable(file.dispute().getId(), item)
                 .filter(dispute -> DisputeAction.possible(dispute, item).contains(step));
         if (current.isEmpty()) {
-            return OwnerRefusal.NOTHING_TO_DO.answer();
+            return OwnerRequestRefusalReason.NOTHING_TO_DO.answer();
         }
         DisputeCase dispute = current.get();
         switch (step) {

@@ -4,7 +4,7 @@ import com.jitrace.app.consumer.ownership.FirstOwnerClaimService;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnerActSubmitter;
 import com.jitrace.app.consumer.ownership.OwnerClaimRightRepository;
-import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.ownership.OwnerRequestRefusalReason;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.ownership.SignedOwnerRequest;
 import com.jitrace.app.consumer.verification.VerdictState;
@@ -48,11 +48,11 @@ public class DisputeService {
     /** "I bought this new". It changes nothing in public, because any former owner knows the hidden code too. */
     public OwnerRequestResult<DisputeCase.Outcome> open(OwnableItem item, String hiddenCode, String key, String words) {
         if (!fit(words)) {
-            return OwnerRefusal.WORDS.answer();
+            return OwnerRequestRefusalReason.WORDS.answer();
         } else if (!OwnableItem.isKey(key)) {
-            return OwnerRefusal.SIGNATURE.answer();
+            return OwnerRequestRefusalReason.SIGNATURE.answer();
         } else if (item.verdict().state() == VerdictState.RETIRED) {
-            return OwnerRefusal.BRAND_RETIRED.answer();
+            return OwnerRequestRefusalReason.BRAND_RETIRED.answer();
         }
         firstOwnerClaimService.noteIfUnreleased(item, hiddenCode);
         return firstOwnerClaimService
@@ -66,7 +66,7 @@ public class DisputeService {
         if (running.isPresent()) {
             return OwnerRequestResult.of(running.get());
         } else if (ownerDisputeRepository.openOf(item.id()).size() >= OPEN_CASES_AN_ITEM_MAX) {
-            return OwnerRefusal.TOO_OFTEN.answer();
+            return OwnerRequestRefusalReason.TOO_OFTEN.answer();
         }
         String id = idGenerator.next();
         openCase(id, item, key, words);
@@ -79,7 +79,7 @@ public class DisputeService {
         return ownerActSubmitter
                 .read(item, () -> outcome(item, key))
                 .map(OwnerRequestResult::of)
-                .orElseGet(OwnerRefusal.NOTHING_TO_DO::answer);
+                .orElseGet(OwnerRequestRefusalReason.NOTHING_TO_DO::answer);
     }
 
     /** Erases the buyer's words. The case stays for the brand to close, because it may have marked the registration. */
@@ -93,12 +93,12 @@ public class DisputeService {
     /** @param request its subject is the holder's answer, which replaces an earlier one */
     public OwnerRequestResult<ItemOwnership> answer(OwnableItem item, SignedOwnerRequest request) {
         if (!fit(request.subject())) {
-            return OwnerRefusal.WORDS.answer();
+            return OwnerRequestRefusalReason.WORDS.answer();
         }
         return item.askedBy("dispute", request, SignedOwnerRequest.VALID_MAX)
                 .then(owner -> ownerActSubmitter.alone(item, () -> {
                     if (owner.registration().disputedAt().isEmpty()) {
-                        return OwnerRefusal.NOTHING_TO_DO.answer();
+                        return OwnerRequestRefusalReason.NOTHING_TO_DO.answer();
                     }
                     // a restore from a backup can lose the case, while the chain keeps the mark
                     if (ownerDisputeRepository.openOf(item.id()).isEmpty()) {

@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.dispute;
 
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.feature.FeatureUsageProbe;
+import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.schema.DatabaseTable;
 import com.jitrace.app.organisation.schema.TableOwner;
 import jakarta.enterprise.context.Dependent;
@@ -25,7 +25,7 @@ class DisputeTables implements TableOwner {
     }
 
     @Produces
-    static FeatureUse useOfOwnerDispute() {
-        return new FeatureUse(Feature.DISPUTES, "SELECT 1 FROM owner_dispute");
+    static FeatureUsageProbe useOfOwnerDispute() {
+        return new FeatureUsageProbe(OptionalBrandFeature.DISPUTES, "SELECT 1 FROM owner_dispute");
     }
 }

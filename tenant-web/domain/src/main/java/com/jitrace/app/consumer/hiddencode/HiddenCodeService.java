@@ -5,7 +5,7 @@ import com.jitrace.app.consumer.ownership.FirstOwnerClaimService;
 import com.jitrace.app.consumer.ownership.HiddenCodeUseCounter;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
-import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.CodeLookup;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -44,7 +44,7 @@ public class HiddenCodeService {
     }
 
     /** The buyer has pressed the button. An item that others opened has a warning, and so no voucher. */
-    public Outcome use(OwnableItem found, String hiddenCode, CheckLocation location, PageVisit visit) {
+    public Outcome use(OwnableItem found, String hiddenCode, CheckLocation location, CheckVisitorData visit) {
         OwnableItem item = found.seenIn(visit.browserSecret());
         if (!CodeLookup.looksLikeHiddenCode(hiddenCode)) {
             return Refused.MISTYPED;
@@ -60,7 +60,7 @@ public class HiddenCodeService {
     }
 
     /** A link was only fetched, so nothing is opened. A stranger who reads the warning presses no button, so the scan itself is counted. */
-    public void noteScan(OwnableItem found, String hiddenCode, PageVisit visit) {
+    public void noteScan(OwnableItem found, String hiddenCode, CheckVisitorData visit) {
         OwnableItem item = found.seenIn(visit.browserSecret());
         if (item.verdict().isOpenedByOthers() && isRight(item, hiddenCode)) {
             unsealing.countIfUsedAgain(item, visit);

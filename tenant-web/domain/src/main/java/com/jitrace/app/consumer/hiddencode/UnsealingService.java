@@ -2,11 +2,11 @@ package com.jitrace.app.consumer.hiddencode;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.scananalysis.CheckCountWorker;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.scananalysis.ItemExpectedLocation;
-import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.consumer.unsealing.ItemOpenedEvent;
 import com.jitrace.app.consumer.unsealing.ItemUnsealing;
-import com.jitrace.app.consumer.unsealing.UnsealingRepository;
+import com.jitrace.app.consumer.unsealing.OpenedItemRepository;
 import com.jitrace.app.consumer.unsealing.UnsealingWithdrawnEvent;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.geo.AdministrativeDivisions;
@@ -27,7 +27,7 @@ class UnsealingService {
     private static final Set<String> WITH_BUYERS = Set.of(ItemState.RELEASED, ItemState.SOLD, ItemState.CONSUMED);
 
     private final Databases databases;
-    private final UnsealingRepository unsealings;
+    private final OpenedItemRepository openedItemRepository;
     private final UnsealingOutboxRepository unsealingOutboxRepository;
     private final CheckCountWorker checkCountWorker;
     private final EventPublisher eventPublisher;
@@ -35,19 +35,19 @@ class UnsealingService {
     @Inject
     UnsealingService(
             Databases databases,
-            UnsealingRepository unsealings,
+            OpenedItemRepository openedItemRepository,
             UnsealingOutboxRepository unsealingOutboxRepository,
             CheckCountWorker checkCountWorker,
             EventPublisher eventPublisher) {
         this.databases = databases;
-        this.unsealings = unsealings;
+        this.openedItemRepository = openedItemRepository;
         this.unsealingOutboxRepository = unsealingOutboxRepository;
         this.checkCountWorker = checkCountWorker;
         this.eventPublisher = eventPublisher;
     }
 
     /** Only the first use of the hidden code is recorded. It also counts as a check at its place, by which diverted goods are found. */
-    void record(OwnableItem item, CheckLocation location, PageVisit visit) {
+    void record(OwnableItem item, CheckLocation location, CheckVisitorData visit) {
         countIfUsedAgain(item, visit);
         Verdict.Standing standing = item.verdict().standing();
         if (standing.seal().isIntact() && WITH_BUYERS.contains(standing.status())) {
@@ -69,7 +69,7 @@ class UnsealingService {
 
     private boolean add(OwnableItem item, ItemUnsealing first, String partner) {
         IssuedItem issued = item.issued();
-        boolean added = unsealings.addFirst(issued.ref(), issued.index(), first, partner);
+        boolean added = openedItemRepository.addFirst(issued.ref(), issued.index(), first, partner);
         if (added) {
             unsealingOutboxRepository.addOpened(item, first);
             eventPublisher.publish(new ItemOpenedEvent(
@@ -84,7 +84,7 @@ class UnsealingService {
         return added;
     }
 
-    void countIfUsedAgain(OwnableItem item, PageVisit visit) {
+    void countIfUsedAgain(OwnableItem item, CheckVisitorData visit) {
         if (item.verdict().isOpenedByOthers()) {
             checkCountWorker.countUsedAgain(item.checked(), visit);
         }
@@ -93,7 +93,7 @@ class UnsealingService {
     void withdraw(OwnableItem item, String account) {
         IssuedItem issued = item.issued();
         databases.inTransaction(issued.brand(), () -> {
-            unsealings.withdraw(issued.ref(), issued.index());
+            openedItemRepository.withdraw(issued.ref(), issued.index());
             unsealingOutboxRepository.addWithdrawn(item);
             eventPublisher.publish(new UnsealingWithdrawnEvent(issued.ref(), issued.index(), account, item.now()));
             return true;

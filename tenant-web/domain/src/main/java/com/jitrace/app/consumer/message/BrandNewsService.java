@@ -86,7 +86,7 @@ public class BrandNewsService {
         }
         String id = unitOfWork.newId();
         brandNewsRepository.insert(id, content, audience, unitOfWork.now());
-        ownerMessageWorker.add(new MessageTopic(MessageTopic.Kind.NEWS, id), audience);
+        ownerMessageWorker.add(new OwnerMessageTopic(OwnerMessageTopic.Kind.NEWS, id), audience);
         return Optional.empty();
     }
 }

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.credential.SecretTokens;
 import java.util.List;
 
 /** One message to one recipient, with a row and a contact for each item that it concerns. */
-record DueOwnerMessage(MessageTopic topic, List<Long> rows, List<OwnerContact> contacts) {
+record DueOwnerMessage(OwnerMessageTopic topic, List<Long> rows, List<OwnerContact> contacts) {
     OwnerContact to() {
         return contacts.getFirst();
     }
@@ -16,7 +16,7 @@ record DueOwnerMessage(MessageTopic topic, List<Long> rows, List<OwnerContact> c
 
     String link() {
         return to().appPath(
-                        contacts.size() > 1 && topic.kind() == MessageTopic.Kind.RECALL
+                        contacts.size() > 1 && topic.kind() == OwnerMessageTopic.Kind.RECALL
                                 ? "items"
                                 : topic.kind().screen + "/" + to().code());
     }

@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.message;
 
 import com.jitrace.app.text.Language;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 
 /**
  * Where the owner of an item wants to be told.
@@ -11,7 +11,7 @@ import com.jitrace.chain.entry.ItemName;
  */
 record OwnerContact(
         long id,
-        ItemName item,
+        ItemReference item,
         String code,
         Medium medium,
         String address,

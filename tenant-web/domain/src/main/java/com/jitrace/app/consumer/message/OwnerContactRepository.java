@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ChainRecordStatusQueries;
 import com.jitrace.app.sync.readmodel.OwnerHistoryQueries;
 import com.jitrace.app.text.Language;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
@@ -39,7 +39,7 @@ class OwnerContactRepository implements RestoredLinkOwner {
         Sql.of("UPDATE owner_contact SET news = FALSE").execute(session);
     }
 
-    private static Sql about(ItemName item) {
+    private static Sql about(ItemReference item) {
         return Sql.of("ref = ? AND item_index = ?", item.batch(), item.index());
     }
 
@@ -59,7 +59,7 @@ class OwnerContactRepository implements RestoredLinkOwner {
                         session,
                         row -> new OwnerMessageRepository.Target(
                                 row.getLong("id"),
-                                new ItemName(row.getString("ref"), row.getInt("item_index")),
+                                new ItemReference(row.getString("ref"), row.getInt("item_index")),
                                 row.getString("recipient"),
                                 OwnerContact.Medium.valueOf(row.getString("medium"))));
     }
@@ -67,7 +67,7 @@ class OwnerContactRepository implements RestoredLinkOwner {
     private static OwnerContact contact(ResultSet row) throws SQLException {
         return new OwnerContact(
                 row.getLong("id"),
-                new ItemName(row.getString("ref"), row.getInt("item_index")),
+                new ItemReference(row.getString("ref"), row.getInt("item_index")),
                 row.getString("code"),
                 OwnerContact.Medium.valueOf(row.getString("medium")),
                 row.getString("address"),
@@ -115,14 +115,14 @@ class OwnerContactRepository implements RestoredLinkOwner {
                 .getFirst();
     }
 
-    void keepNewest(ItemName item, OwnerContact.Medium medium, int count) {
+    void keepNewest(ItemReference item, OwnerContact.Medium medium, int count) {
         erase(where(Sql.of("? AND medium = ?", about(item), medium.name())).reversed().stream()
                 .skip(count)
                 .map(OwnerContact::id)
                 .toList());
     }
 
-    void eraseOfFormerOwners(ItemName item) {
+    void eraseOfFormerOwners(ItemReference item) {
         erase(Sql.of("SELECT id FROM owner_contact c WHERE ? AND ?", about(item), OWNERSHIP_ENDED)
                 .list(session, row -> row.getLong("id")));
     }
@@ -166,11 +166,11 @@ class OwnerContactRepository implements RestoredLinkOwner {
         Sql.of("UPDATE owner_contact SET news = FALSE WHERE id IN (?)", ids).execute(session);
     }
 
-    void setNews(ItemName item, boolean wanted) {
+    void setNews(ItemReference item, boolean wanted) {
         Sql.of("UPDATE owner_contact SET news = ? WHERE ?", wanted, about(item)).execute(session);
     }
 
-    void erase(ItemName item, OwnerContact.Medium medium) {
+    void erase(ItemReference item, OwnerContact.Medium medium) {
         Sql.of("DELETE FROM owner_contact WHERE ? AND medium = ?", about(item), medium.name())
                 .execute(session);
     }
@@ -197,7 +197,7 @@ class OwnerContactRepository implements RestoredLinkOwner {
         return audience(Sql.of("TRUE"));
     }
 
-    List<OwnerMessageRepository.Target> audienceOfItem(ItemName item) {
+    List<OwnerMessageRepository.Target> audienceOfItem(ItemReference item) {
         return audience(about(item));
     }
 
@@ -214,7 +214,7 @@ class OwnerContactRepository implements RestoredLinkOwner {
         Sql.of("DELETE FROM owner_contact WHERE recipient IN (?)", recipients).execute(session);
     }
 
-    List<OwnerContact> ofItem(ItemName name) {
+    List<OwnerContact> ofItem(ItemReference name) {
         return where(about(name));
     }
 }

@@ -3,7 +3,7 @@ package com.jitrace.app.consumer.message;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.recall.RecallCoverage;
 import com.jitrace.app.sync.readmodel.OwnerHistoryQueries;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -32,11 +32,11 @@ class OwnerInboxRepository {
         Sql.of("""
                 SELECT ref, item_index, CASE WHEN MAX(state = 'PUSHED') THEN 'PUSHED' WHEN MAX(state = 'MAILED') THEN 'MAILED'
                   WHEN MAX(state = 'WAITING') THEN 'WAITING' ELSE 'FAILED' END AS outcome
-                FROM owner_message WHERE kind = 'RECALL' AND topic = ? GROUP BY ref, item_index""", MessageTopic.of(recall).name()).stream(
+                FROM owner_message WHERE kind = 'RECALL' AND topic = ? GROUP BY ref, item_index""", OwnerMessageTopic.of(recall).name()).stream(
                 session,
                 row -> outcomes.merge(
                         row.getString("outcome"),
-                        recall.covers(new ItemName(row.getString("ref"), row.getInt("item_index"))) ? 1L : 0L,
+                        recall.covers(new ItemReference(row.getString("ref"), row.getInt("item_index"))) ? 1L : 0L,
                         Long::sum));
         return new RecallOwnerCounts(
                 ownerHistoryQueries.countOwned(recall.items().keySet(), recall::covers),

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.background.Backoff;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -37,9 +37,9 @@ class OwnerMessageRepository {
         FAILED
     }
 
-    record Target(long contact, ItemName item, String recipient, OwnerContact.Medium medium) {}
+    record Target(long contact, ItemReference item, String recipient, OwnerContact.Medium medium) {}
 
-    private record Row(long id, MessageTopic topic, long contact) {}
+    private record Row(long id, OwnerMessageTopic topic, long contact) {}
 
     private final OwnerContactRepository ownerContactRepository;
     private final Session session;
@@ -51,7 +51,7 @@ class OwnerMessageRepository {
     }
 
     /** Leaves out those that have this topic already. */
-    void add(MessageTopic topic, List<Target> audience, long now) {
+    void add(OwnerMessageTopic topic, List<Target> audience, long now) {
         Map<String, Integer> letters = new HashMap<>();
         List<List<Object>> rows = new ArrayList<>();
         for (Target target : audience) {
@@ -99,7 +99,7 @@ class OwnerMessageRepository {
         List<Long> unwanted = new ArrayList<>();
         for (Row row : rows) {
             OwnerContact contact = contacts.get(row.contact());
-            if (contact == null || (row.topic().kind() == MessageTopic.Kind.NEWS && !contact.news())) {
+            if (contact == null || (row.topic().kind() == OwnerMessageTopic.Kind.NEWS && !contact.news())) {
                 unwanted.add(row.id());
             } else {
                 DueOwnerMessage message = messages.computeIfAbsent(
@@ -122,8 +122,8 @@ class OwnerMessageRepository {
                         session,
                         row -> new Row(
                                 row.getLong("id"),
-                                new MessageTopic(
-                                        MessageTopic.Kind.valueOf(row.getString("kind")), row.getString("topic")),
+                                new OwnerMessageTopic(
+                                        OwnerMessageTopic.Kind.valueOf(row.getString("kind")), row.getString("topic")),
                                 row.getLong("contact_id")));
     }
 

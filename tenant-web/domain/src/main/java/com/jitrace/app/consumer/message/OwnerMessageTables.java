@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.message;
 
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.feature.FeatureUsageProbe;
+import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.schema.DatabaseTable;
 import com.jitrace.app.organisation.schema.TableOwner;
 import jakarta.enterprise.context.Dependent;
@@ -28,7 +28,7 @@ class OwnerMessageTables implements TableOwner {
     }
 
     @Produces
-    static FeatureUse useOfOwnerContact() {
-        return new FeatureUse(Feature.AFTER_SALES, "SELECT 1 FROM owner_contact");
+    static FeatureUsageProbe useOfOwnerContact() {
+        return new FeatureUsageProbe(OptionalBrandFeature.AFTER_SALES, "SELECT 1 FROM owner_contact");
     }
 }

@@ -5,9 +5,9 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.recall.RecallNotice;
-import com.jitrace.app.sync.document.DocumentRepository;
+import com.jitrace.app.sync.document.ChainReferencedDocumentRepository;
+import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -25,7 +25,7 @@ class OwnerMessageWording {
 
     private final ReadModelQueries readModelQueries;
 
-    private final DocumentRepository documentRepository;
+    private final ChainReferencedDocumentRepository chainReferencedDocumentRepository;
     private final OrganisationDirectory organisationDirectory;
     private final Databases databases;
     private final BrandNewsRepository brandNewsRepository;
@@ -34,13 +34,13 @@ class OwnerMessageWording {
     @Inject
     OwnerMessageWording(
             ReadModelQueries readModelQueries,
-            DocumentRepository documentRepository,
+            ChainReferencedDocumentRepository chainReferencedDocumentRepository,
             OrganisationDirectory organisationDirectory,
             Databases databases,
             BrandNewsRepository brandNewsRepository,
             ProductRepository productRepository) {
         this.readModelQueries = readModelQueries;
-        this.documentRepository = documentRepository;
+        this.chainReferencedDocumentRepository = chainReferencedDocumentRepository;
         this.organisationDirectory = organisationDirectory;
         this.databases = databases;
         this.brandNewsRepository = brandNewsRepository;
@@ -64,7 +64,7 @@ class OwnerMessageWording {
         });
     }
 
-    private Optional<Words> words(String brand, MessageTopic topic, OwnerContact to) {
+    private Optional<Words> words(String brand, OwnerMessageTopic topic, OwnerContact to) {
         Texts text = Texts.in(to.language());
         String key = "owner-message." + topic.kind();
         String product = readModelQueries
@@ -75,7 +75,7 @@ class OwnerMessageWording {
         return switch (topic.kind()) {
             case RECALL ->
                 readModelQueries.recallsInForce().stream()
-                        .filter(flag -> MessageTopic.ofRecall(flag.blockTime(), flag.doc())
+                        .filter(flag -> OwnerMessageTopic.ofRecall(flag.blockTime(), flag.doc())
                                 .equals(topic))
                         .findFirst()
                         .map(flag -> new Words(
@@ -89,8 +89,8 @@ class OwnerMessageWording {
         };
     }
 
-    private String notice(RecallFlag flag, Language language) {
-        return documentRepository
+    private String notice(CertifiedRecall flag, Language language) {
+        return chainReferencedDocumentRepository
                 .document(flag.doc())
                 .map(json -> RecallNotice.of(json).in(Texts.in(language)))
                 .map(notice -> " " + notice.reason() + " · " + notice.remedy())

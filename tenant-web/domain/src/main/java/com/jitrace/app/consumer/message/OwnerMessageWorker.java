@@ -66,7 +66,7 @@ public class OwnerMessageWorker implements BackgroundWork, ScheduledTask {
     }
 
     /** Queues messages in the caller's transaction, and begins to send after its commit. */
-    void add(MessageTopic topic, List<OwnerMessageRepository.Target> audience) {
+    void add(OwnerMessageTopic topic, List<OwnerMessageRepository.Target> audience) {
         if (!audience.isEmpty()) {
             ownerMessageRepository.add(topic, audience, clock.millis());
             runner.wakeAfterCommit(kind());

@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.message;
 
-import com.jitrace.app.consumer.ownership.TakerReadyEvent;
-import com.jitrace.app.consumer.service.ServiceRecordedEvent;
+import com.jitrace.app.consumer.ownership.NextOwnerAcceptedEvent;
+import com.jitrace.app.consumer.service.ServiceBookEntryAddedEvent;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -11,7 +11,7 @@ import com.jitrace.app.supply.recall.RecallQueries;
 import com.jitrace.app.sync.projection.EntryCertifiedEvent;
 import com.jitrace.app.sync.readmodel.OwnerHistoryQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Set;
@@ -30,8 +30,8 @@ class OwnerNotifications implements DomainEventListener {
                             RECALL,
                             NEW_KEY,
                             DISPUTE,
-                            TakerReadyEvent.TYPE,
-                            ServiceRecordedEvent.TYPE,
+                            NextOwnerAcceptedEvent.TYPE,
+                            ServiceBookEntryAddedEvent.TYPE,
                             OwnersRecordsLostEvent.TYPE),
                     OwnerHistoryQueries.ENDING_ACTS.stream().map(ENTRY::concat))
             .collect(Collectors.toUnmodifiableSet());
@@ -89,39 +89,40 @@ class OwnerNotifications implements DomainEventListener {
             case NEW_KEY ->
                 event.as(EntryCertifiedEvent.class)
                         .ranges()
-                        .forEach(item -> tell(MessageTopic.Kind.NEW_KEY, event.key(), item));
+                        .forEach(item -> tell(OwnerMessageTopic.Kind.NEW_KEY, event.key(), item));
             case DISPUTE ->
                 event.as(EntryCertifiedEvent.class)
                         .ranges()
-                        .forEach(item -> tell(MessageTopic.Kind.DISPUTE, event.key(), item));
-            case ServiceRecordedEvent.TYPE ->
+                        .forEach(item -> tell(OwnerMessageTopic.Kind.DISPUTE, event.key(), item));
+            case ServiceBookEntryAddedEvent.TYPE ->
                 tell(
-                        MessageTopic.Kind.SERVICE,
+                        OwnerMessageTopic.Kind.SERVICE,
                         event.key(),
-                        event.as(ServiceRecordedEvent.class).item());
+                        event.as(ServiceBookEntryAddedEvent.class).item());
             case OwnersRecordsLostEvent.TYPE ->
                 ownerMessageWorker.add(
-                        new MessageTopic(MessageTopic.Kind.RESTORE, event.key()), ownerContactRepository.everyone());
-            case TakerReadyEvent.TYPE -> {
-                TakerReadyEvent ready = event.as(TakerReadyEvent.class);
-                tell(MessageTopic.Kind.TAKER_READY, Long.toString(ready.notAfter()), ready.item());
+                        new OwnerMessageTopic(OwnerMessageTopic.Kind.RESTORE, event.key()),
+                        ownerContactRepository.everyone());
+            case NextOwnerAcceptedEvent.TYPE -> {
+                NextOwnerAcceptedEvent ready = event.as(NextOwnerAcceptedEvent.class);
+                tell(OwnerMessageTopic.Kind.TAKER_READY, Long.toString(ready.notAfter()), ready.item());
             }
             default ->
                 event.as(EntryCertifiedEvent.class)
                         .ranges()
-                        .forEach(item -> ownerContactRepository.eraseOfFormerOwners(ItemName.parse(item)));
+                        .forEach(item -> ownerContactRepository.eraseOfFormerOwners(ItemReference.parse(item)));
         }
     }
 
-    private void tell(MessageTopic.Kind kind, String topic, String item) {
+    private void tell(OwnerMessageTopic.Kind kind, String topic, String item) {
         ownerMessageWorker.add(
-                new MessageTopic(kind, topic), ownerContactRepository.audienceOfItem(ItemName.parse(item)));
+                new OwnerMessageTopic(kind, topic), ownerContactRepository.audienceOfItem(ItemReference.parse(item)));
     }
 
     private void tellOfRecalls(long blockTime) {
         for (RecallCoverage recall : recallQueries.coverages(flag -> flag.blockTime() == blockTime)) {
             ownerMessageWorker.add(
-                    MessageTopic.of(recall),
+                    OwnerMessageTopic.of(recall),
                     ownerContactRepository.audienceOfBatches(recall.items().keySet()).stream()
                             .filter(target -> recall.covers(target.item()))
                             .toList());

@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.message;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
-import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.ownership.OwnerRequestRefusalReason;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.ownership.SignedOwnerRequest;
 import com.jitrace.app.consumer.push.PushAddress;
@@ -53,7 +53,7 @@ public class OwnerSubscriptionService {
             OwnableItem item, SignedOwnerRequest request, Language language) {
         return item.askedBy("push", request, SignedOwnerRequest.VALID_MAX).then(owner -> {
             if (PushAddress.read(request.subject()).filter(push::allows).isEmpty()) {
-                return OwnerRefusal.PUSH_ADDRESS.answer();
+                return OwnerRequestRefusalReason.PUSH_ADDRESS.answer();
             }
             add(item, OwnerContact.Medium.PUSH, request.subject(), request, language);
             return choices(item);
@@ -72,11 +72,11 @@ public class OwnerSubscriptionService {
             String[] parts = request.subject().split(" ", 2);
             Optional<MailRecipient> to = MailRecipient.read(parts[0], language);
             if (to.isEmpty() || parts.length < 2 || !parts[1].matches("[0-9a-f]{32,64}")) {
-                return OwnerRefusal.MAIL_ADDRESS.answer();
+                return OwnerRequestRefusalReason.MAIL_ADDRESS.answer();
             } else if (!ownerMailSender.isOpen()) {
-                return OwnerRefusal.MAIL_OFF.answer();
+                return OwnerRequestRefusalReason.MAIL_OFF.answer();
             } else if (!ownerMailSender.mayAsk(to.get())) {
-                return OwnerRefusal.MAIL_TOO_OFTEN.answer();
+                return OwnerRequestRefusalReason.MAIL_TOO_OFTEN.answer();
             }
             OwnerContact contact = add(item, OwnerContact.Medium.MAIL, to.get().address(), request, language);
             if (!contact.confirmed()) {
@@ -112,7 +112,7 @@ public class OwnerSubscriptionService {
     private OwnerRequestResult<OwnerMessagePreferences> change(
             OwnableItem item, String act, SignedOwnerRequest request, Set<String> subjects, Runnable change) {
         if (!subjects.contains(request.subject())) {
-            return OwnerRefusal.WORDS.answer();
+            return OwnerRequestRefusalReason.WORDS.answer();
         }
         return item.askedBy(act, request, SignedOwnerRequest.VALID_MAX).then(owner -> {
             unitOfWork.inDatabaseOf(item.issued().brand(), () -> {

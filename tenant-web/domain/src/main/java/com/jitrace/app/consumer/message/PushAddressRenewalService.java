@@ -1,11 +1,11 @@
 package com.jitrace.app.consumer.message;
 
-import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.ownership.OwnerRequestRefusalReason;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.push.PushAddress;
 import com.jitrace.app.consumer.push.PushSender;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.sync.projection.BatchOwnerRepository;
+import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -19,18 +19,18 @@ public class PushAddressRenewalService {
     static final int BATCHES_MAX = 100;
 
     private final Databases databases;
-    private final BatchOwnerRepository batchOwnerRepository;
+    private final CodeBatchIssuerRepository codeBatchIssuerRepository;
     private final PushSender push;
     private final OwnerContactRepository ownerContactRepository;
 
     @Inject
     PushAddressRenewalService(
             Databases databases,
-            BatchOwnerRepository batchOwnerRepository,
+            CodeBatchIssuerRepository codeBatchIssuerRepository,
             PushSender push,
             OwnerContactRepository ownerContactRepository) {
         this.databases = databases;
-        this.batchOwnerRepository = batchOwnerRepository;
+        this.codeBatchIssuerRepository = codeBatchIssuerRepository;
         this.push = push;
         this.ownerContactRepository = ownerContactRepository;
     }
@@ -42,13 +42,13 @@ public class PushAddressRenewalService {
      */
     public OwnerRequestResult<Integer> renew(List<String> batches, String earlier, String renewed) {
         if (batches.size() > BATCHES_MAX || !batches.stream().allMatch(ref -> ref.matches("[0-9A-Z]{5}"))) {
-            return OwnerRefusal.WORDS.answer();
+            return OwnerRequestRefusalReason.WORDS.answer();
         } else if (earlier.equals(renewed)
                 || PushAddress.read(renewed).filter(push::allows).isEmpty()) {
-            return OwnerRefusal.PUSH_ADDRESS.answer();
+            return OwnerRequestRefusalReason.PUSH_ADDRESS.answer();
         }
         return OwnerRequestResult.of(batches.stream()
-                .flatMap(ref -> batchOwnerRepository.owner(ref).stream())
+                .flatMap(ref -> codeBatchIssuerRepository.owner(ref).stream())
                 .distinct()
                 .mapToInt(brand ->
                         databases.inTransaction(brand, () -> ownerContactRepository.renewPushAddress(earlier, renewed)))

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.OrganisationRepository;
-import com.jitrace.app.sync.readmodel.RightsQueries;
+import com.jitrace.app.sync.readmodel.LicenceAndAuthorisationQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -16,7 +16,7 @@ class ClosedBrandFinder {
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final Clock clock;
-    private final RightsQueries rightsQueries;
+    private final LicenceAndAuthorisationQueries licenceAndAuthorisationQueries;
     private final OrganisationRepository organisationRepository;
 
     @Inject
@@ -24,13 +24,13 @@ class ClosedBrandFinder {
             Databases databases,
             OrganisationDirectory organisationDirectory,
             Clock clock,
-            RightsQueries rightsQueries,
+            LicenceAndAuthorisationQueries licenceAndAuthorisationQueries,
             OrganisationRepository organisationRepository) {
         this.organisationRepository = organisationRepository;
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.clock = clock;
-        this.rightsQueries = rightsQueries;
+        this.licenceAndAuthorisationQueries = licenceAndAuthorisationQueries;
     }
 
     boolean made(OwnableItem item) {
@@ -39,7 +39,7 @@ class ClosedBrandFinder {
     }
 
     private boolean hasNoLicence(OwnableItem item) {
-        long lastEnd = databases.readOnly(item.issued().brand(), rightsQueries::lastLicenceEnd);
+        long lastEnd = databases.readOnly(item.issued().brand(), licenceAndAuthorisationQueries::lastLicenceEnd);
         return lastEnd > 0 && lastEnd < clock.millis();
     }
 

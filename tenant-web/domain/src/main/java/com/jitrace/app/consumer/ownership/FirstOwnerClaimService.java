@@ -57,23 +57,23 @@ public class FirstOwnerClaimService {
     }
 
     /** Why no claim of this item can succeed. A recall is no reason: the owner is the one whom it must reach. */
-    public static Optional<OwnerRefusal> obstacle(Verdict verdict) {
+    public static Optional<OwnerRequestRefusalReason> obstacle(Verdict verdict) {
         if (verdict.owner().isPresent()) {
-            return Optional.of(OwnerRefusal.ALREADY_OWNED);
+            return Optional.of(OwnerRequestRefusalReason.ALREADY_OWNED);
         } else if (verdict.state() == VerdictState.RETIRED) {
-            return Optional.of(OwnerRefusal.BRAND_RETIRED);
+            return Optional.of(OwnerRequestRefusalReason.BRAND_RETIRED);
         }
         return Set.of(ItemState.RELEASED, ItemState.SOLD)
                         .contains(verdict.standing().status())
                 ? Optional.empty()
-                : Optional.of(OwnerRefusal.NOT_FOR_SALE);
+                : Optional.of(OwnerRequestRefusalReason.NOT_FOR_SALE);
     }
 
     /** Changes nothing; the caller limits wrong attempts. */
     public OwnerRequestResult<OwnableItem> checkHiddenCode(OwnableItem item, String typed) {
         return ownerActSubmitter.read(item, () -> codes.isHiddenCode(item.issued(), typed))
                 ? OwnerRequestResult.of(item)
-                : OwnerRefusal.HIDDEN_CODE.answer();
+                : OwnerRequestRefusalReason.HIDDEN_CODE.answer();
     }
 
     /**
@@ -88,10 +88,10 @@ public class FirstOwnerClaimService {
             return OwnerRequestResult.of(item.sequence());
         }
         boolean sold = item.verdict().standing().status().equals(ItemState.SOLD);
-        Optional<OwnerRefusal> obstacle = obstacle(item.verdict())
+        Optional<OwnerRequestRefusalReason> obstacle = obstacle(item.verdict())
                 .or(() -> sold
                         ? Optional.empty()
-                        : purchase.map(said -> said.fault(item)).orElse(Optional.of(OwnerRefusal.PLACE)));
+                        : purchase.map(said -> said.fault(item)).orElse(Optional.of(OwnerRequestRefusalReason.PLACE)));
         if (obstacle.isPresent()) {
             noteIfUnreleased(item, secret);
             return obstacle.get().answer();
@@ -101,14 +101,14 @@ public class FirstOwnerClaimService {
                         DomainSeparationTag.CLAIM.before(
                                 OwnerClaimStatement.signed(item.chain(), item.name(), key, item.sequence())),
                         sig)) {
-            return OwnerRefusal.SIGNATURE.answer();
+            return OwnerRequestRefusalReason.SIGNATURE.answer();
         }
         OwnerClaimStatement claim = new OwnerClaimStatement(item.name(), Optional.empty(), key, sig);
         Optional<PurchaseDetails> buyersWord = purchase.filter(said -> !sold);
         return ownerActSubmitter.alone(
                 item,
                 () -> refusal(item, secret, key, buyersWord)
-                        .map(OwnerRefusal::<Long>answer)
+                        .map(OwnerRequestRefusalReason::<Long>answer)
                         .orElseGet(() -> ownerActSubmitter.carry(
                                 item,
                                 claim,
@@ -118,27 +118,27 @@ public class FirstOwnerClaimService {
     }
 
     /** A registration that contradicts the record stays off the chain, so that the item on record can still be shipped and sold. */
-    private Optional<OwnerRefusal> refusal(
+    private Optional<OwnerRequestRefusalReason> refusal(
             OwnableItem item, String secret, String key, Optional<PurchaseDetails> buyersWord) {
         if (ownerClaimRightRepository.isGranted(item, key) || ownerClaimRightRepository.isReceipt(item, secret)) {
             return Optional.empty();
         } else if (RECEIPT_CODE.matcher(secret).matches()) {
-            return Optional.of(OwnerRefusal.RECEIPT_ENDED);
+            return Optional.of(OwnerRequestRefusalReason.RECEIPT_ENDED);
         } else if (!codes.isHiddenCode(item.issued(), secret)) {
-            return Optional.of(OwnerRefusal.HIDDEN_CODE);
+            return Optional.of(OwnerRequestRefusalReason.HIDDEN_CODE);
         }
-        Optional<RegisteredFarAwayEvent> contradiction =
-                buyersWord.flatMap(said -> RegisteredFarAwayEvent.of(item.checked(), item.sequence(), said.region()));
+        Optional<SuspiciousOwnerClaimEvent> contradiction = buyersWord.flatMap(
+                said -> SuspiciousOwnerClaimEvent.of(item.checked(), item.sequence(), said.region()));
         contradiction.ifPresent(far -> eventPublisher.publish(far));
         if (contradiction
                 .filter(far -> far.missing() || isPlaceKnown(item.checked().way()))
                 .isPresent()) {
             ownerClaimRightRepository.noteCodeKnown(item);
-            return Optional.of(OwnerRefusal.CONTRADICTS_RECORD);
+            return Optional.of(OwnerRequestRefusalReason.CONTRADICTS_RECORD);
         }
-        Optional<OwnerRefusal> refusal = againstHiddenCode(item);
+        Optional<OwnerRequestRefusalReason> refusal = againstHiddenCode(item);
         if (refusal.isEmpty() && contradiction.isEmpty()) {
-            RegisteredAfterFarCheckEvent.of(
+            ClaimedAfterDistantCheckEvent.of(
                             item,
                             checkHistoryRepository.of(
                                     item.issued().ref(), item.issued().index(), item.now()))
@@ -148,12 +148,12 @@ public class FirstOwnerClaimService {
     }
 
     /** Why the right hidden code is not enough. */
-    private Optional<OwnerRefusal> againstHiddenCode(OwnableItem item) {
+    private Optional<OwnerRequestRefusalReason> againstHiddenCode(OwnableItem item) {
         if (ownerClaimRightRepository.needsReceipt(item)) {
-            return Optional.of(OwnerRefusal.RECEIPT_NEEDED);
+            return Optional.of(OwnerRequestRefusalReason.RECEIPT_NEEDED);
         }
         return item.verdict().isHiddenCodeKnown() || ownerClaimRightRepository.isCodeKnown(item)
-                ? Optional.of(OwnerRefusal.CODE_KNOWN)
+                ? Optional.of(OwnerRequestRefusalReason.CODE_KNOWN)
                 : Optional.empty();
     }
 
@@ -169,7 +169,7 @@ public class FirstOwnerClaimService {
                 && checkHiddenCode(item, typed) instanceof OwnerRequestResult.Granted) {
             ownerActSubmitter.alone(item, () -> {
                 ownerClaimRightRepository.noteCodeKnown(item);
-                eventPublisher.publish(new RegisteredUnreleasedEvent(
+                eventPublisher.publish(new UnreleasedItemClaimAttemptedEvent(
                         item.issued().ref(),
                         item.issued().index(),
                         item.issued().productId()));

@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.app.consumer.scananalysis.CheckCountIncrement;
 import com.jitrace.app.consumer.scananalysis.CheckCountWorker;
-import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.goods.code.CodeLookup;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -20,7 +20,7 @@ public class HiddenCodeUseCounter {
     }
 
     /** @param key the public key for which the code was typed, or "" */
-    public void count(OwnableItem item, String typed, String key, PageVisit visit) {
+    public void count(OwnableItem item, String typed, String key, CheckVisitorData visit) {
         if (!visit.person() || !CodeLookup.looksLikeHiddenCode(typed)) {
             return;
         }

@@ -3,9 +3,9 @@ package com.jitrace.app.consumer.ownership;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.signing.PublicKey;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -23,8 +23,8 @@ import java.util.regex.Pattern;
 public record OwnableItem(Verdict verdict, IssuedItem issued, CheckedItem checked, String chain, String brandParty) {
     private static final Pattern SIGNATURE = Pattern.compile("[A-Za-z0-9+/]{85}[AQgw]==");
 
-    public ItemName name() {
-        return new ItemName(issued.ref(), issued.index());
+    public ItemReference name() {
+        return new ItemReference(issued.ref(), issued.index());
     }
 
     /** The name as it appears in tables and signed texts. */
@@ -50,7 +50,7 @@ public record OwnableItem(Verdict verdict, IssuedItem issued, CheckedItem checke
     }
 
     /** The shop's entry by which the item is sold now. */
-    public Optional<ItemEvent> recordedSale() {
+    public Optional<ItemJourneyStep> recordedSale() {
         return verdict.events().reversed().stream()
                 .filter(event -> event.act().equals("sell"))
                 .findFirst()
@@ -73,16 +73,16 @@ public record OwnableItem(Verdict verdict, IssuedItem issued, CheckedItem checke
     }
 
     OwnerRequestResult<ItemOwnership> owner() {
-        return verdict.owner().map(OwnerRequestResult::of).orElseGet(OwnerRefusal.NO_OWNER::answer);
+        return verdict.owner().map(OwnerRequestResult::of).orElseGet(OwnerRequestRefusalReason.NO_OWNER::answer);
     }
 
     /** The owner, if the request is the owner's, is for this act, and ends within the given time. */
     public OwnerRequestResult<ItemOwnership> askedBy(String act, SignedOwnerRequest request, Duration validMax) {
         if (!isTimely(request, validMax)) {
-            return OwnerRefusal.TIME.answer();
+            return OwnerRequestRefusalReason.TIME.answer();
         }
         if (!StandardCharsets.UTF_8.newEncoder().canEncode(request.subject())) {
-            return OwnerRefusal.WORDS.answer();
+            return OwnerRequestRefusalReason.WORDS.answer();
         }
         return owner().then(owner -> signedByOwner(
                 request.signed(act, chain, name(), owner.since().entry()).getBytes(StandardCharsets.UTF_8),
@@ -90,14 +90,14 @@ public record OwnableItem(Verdict verdict, IssuedItem issued, CheckedItem checke
     }
 
     /** The claim whose key has signed this request, whoever owns the item now. */
-    OwnerRequestResult<ItemEvent> askedByBuyer(String act, SignedOwnerRequest request) {
+    OwnerRequestResult<ItemJourneyStep> askedByBuyer(String act, SignedOwnerRequest request) {
         if (!isTimely(request, SignedOwnerRequest.VALID_MAX)) {
-            return OwnerRefusal.TIME.answer();
+            return OwnerRequestRefusalReason.TIME.answer();
         }
         byte[] message = request.signed(act, chain, name(), "").getBytes(StandardCharsets.UTF_8);
         return ItemOwnership.lastClaim(verdict.events(), key -> isSigned(key, message, request.sig()))
                 .map(OwnerRequestResult::of)
-                .orElseGet(OwnerRefusal.NOTHING_TO_DO::answer);
+                .orElseGet(OwnerRequestRefusalReason.NOTHING_TO_DO::answer);
     }
 
     private boolean isTimely(SignedOwnerRequest request, Duration validMax) {
@@ -105,8 +105,9 @@ public record OwnableItem(Verdict verdict, IssuedItem issued, CheckedItem checke
     }
 
     OwnerRequestResult<ItemOwnership> signedByOwner(byte[] message, String sig) {
-        return owner().then(owner ->
-                isSigned(owner.key(), message, sig) ? OwnerRequestResult.of(owner) : OwnerRefusal.SIGNATURE.answer());
+        return owner().then(owner -> isSigned(owner.key(), message, sig)
+                ? OwnerRequestResult.of(owner)
+                : OwnerRequestRefusalReason.SIGNATURE.answer());
     }
 
     public static boolean isKey(String key) {

@@ -6,12 +6,12 @@ import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictProofBuilder;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.CodeRevealService;
+import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.ProjectionWaiter;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -22,7 +22,7 @@ public class OwnableItemFinder {
     private final ScanVerdictService scanVerdictService;
     private final VerdictProofBuilder verdictProofBuilder;
     private final OrganisationDirectory organisationDirectory;
-    private final CodeRevealService codeRevealService;
+    private final ItemCodeAccessService itemCodeAccessService;
     private final ProjectionWaiter projectionWaiter;
 
     @Inject
@@ -30,12 +30,12 @@ public class OwnableItemFinder {
             ScanVerdictService scanVerdictService,
             VerdictProofBuilder verdictProofBuilder,
             OrganisationDirectory organisationDirectory,
-            CodeRevealService codeRevealService,
+            ItemCodeAccessService itemCodeAccessService,
             ProjectionWaiter projectionWaiter) {
         this.scanVerdictService = scanVerdictService;
         this.verdictProofBuilder = verdictProofBuilder;
         this.organisationDirectory = organisationDirectory;
-        this.codeRevealService = codeRevealService;
+        this.itemCodeAccessService = itemCodeAccessService;
         this.projectionWaiter = projectionWaiter;
     }
 
@@ -70,22 +70,22 @@ public class OwnableItemFinder {
 
     /** An item by its number, for the staff of its brand. */
     public Optional<OwnableItem> findOwn(OrganisationId brand, String ref, int index) {
-        return codeRevealService
+        return itemCodeAccessService
                 .item(brand, ref, index)
                 .flatMap(item -> find(item.code().value()));
     }
 
     /** Like {@link #find}, once the brand's record has what is final for its partners, such as the sale of this item. */
     Optional<OwnableItem> findUpToDate(Code code) {
-        codeRevealService.findBatch(code.ref()).ifPresent(batch -> projectionWaiter.await(batch.brand()));
+        itemCodeAccessService.findBatch(code.ref()).ifPresent(batch -> projectionWaiter.await(batch.brand()));
         return find(code.value());
     }
 
     /** Only for a name from a stored dispute, link or certificate, which the caller has opened with its own right or secret. */
-    public Optional<OwnableItem> findStored(ItemName name) {
-        return codeRevealService
+    public Optional<OwnableItem> findStored(ItemReference name) {
+        return itemCodeAccessService
                 .findBatch(name.batch())
-                .flatMap(batch -> codeRevealService.item(batch.brand(), name.batch(), name.index()))
+                .flatMap(batch -> itemCodeAccessService.item(batch.brand(), name.batch(), name.index()))
                 .flatMap(item -> find(item.code().value()));
     }
 }

@@ -70,9 +70,9 @@ public class OwnerActSubmitter {
         if (waiting.isPresent()) {
             return waiting.get().digest().equals(digest)
                     ? OwnerRequestResult.of(item.sequence() + 1)
-                    : OwnerRefusal.ACT_WAITING.answer();
+                    : OwnerRequestRefusalReason.ACT_WAITING.answer();
         } else if (LIMITED.contains(act.type()) && withinADay(item, act.type()) >= ACTS_A_DAY_MAX) {
-            return OwnerRefusal.TOO_OFTEN.answer();
+            return OwnerRequestRefusalReason.TOO_OFTEN.answer();
         }
         long id = outbox.addForOwner(item.issued().brand(), item.brandParty(), batch.get());
         lastOwnerActRepository.setLastAct(item.sequence(), digest, id, item.id());

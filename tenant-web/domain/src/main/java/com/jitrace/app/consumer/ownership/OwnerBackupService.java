@@ -31,20 +31,21 @@ public class OwnerBackupService {
 
     private final Databases databases;
     private final Clock clock;
-    private final OwnerBackupRepository ownerBackupRepository;
+    private final OwnerListBackupRepository ownerListBackupRepository;
 
     @Inject
-    OwnerBackupService(Databases databases, Clock clock, OwnerBackupRepository ownerBackupRepository) {
+    OwnerBackupService(Databases databases, Clock clock, OwnerListBackupRepository ownerListBackupRepository) {
         this.databases = databases;
         this.clock = clock;
-        this.ownerBackupRepository = ownerBackupRepository;
+        this.ownerListBackupRepository = ownerListBackupRepository;
     }
 
     public Optional<String> read(String name) {
         return databases.inControlTransaction(() -> {
-            Optional<String> content = ownerBackupRepository.find(hash(name));
+            Optional<String> content = ownerListBackupRepository.find(hash(name));
             if (content.isPresent()) {
-                ownerBackupRepository.markUsed(hash(name), clock.millis(), clock.millis() - USE_NOTED_EACH.toMillis());
+                ownerListBackupRepository.markUsed(
+                        hash(name), clock.millis(), clock.millis() - USE_NOTED_EACH.toMillis());
             }
             return content;
         });
@@ -63,16 +64,17 @@ public class OwnerBackupService {
                 LOG.warning("an owner's list was not stored: the quota of the table owner_shelf is used up");
                 return Outcome.FULL;
             }
-            ownerBackupRepository.storeOrDelete(hash(name), content, clock.millis());
+            ownerListBackupRepository.storeOrDelete(hash(name), content, clock.millis());
             return Outcome.STORED;
         });
     }
 
     /** A list that does not grow always has room. */
     private boolean hasRoom(String hash, int characters) {
-        long growth = characters - ownerBackupRepository.sizeOfList(hash);
+        long growth = characters - ownerListBackupRepository.sizeOfList(hash);
         return growth <= 0
-                || ownerBackupRepository.sizeOfShare(hash.substring(0, SHARE_DIGITS)) + growth <= SHARE_CHARACTERS_MAX;
+                || ownerListBackupRepository.sizeOfShare(hash.substring(0, SHARE_DIGITS)) + growth
+                        <= SHARE_CHARACTERS_MAX;
     }
 
     static String hash(String name) {

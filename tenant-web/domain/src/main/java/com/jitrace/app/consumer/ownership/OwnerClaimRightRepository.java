@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.app.organisation.tenancy.RestoredLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -72,7 +72,7 @@ public class OwnerClaimRightRepository implements RestoredLinkOwner {
     }
 
     private static String sale(OwnableItem item) {
-        return item.recordedSale().map(ItemEvent::entry).orElse("");
+        return item.recordedSale().map(ItemJourneyStep::entry).orElse("");
     }
 
     private boolean has(OwnableItem item, Sql condition) {

@@ -53,9 +53,9 @@ public class OwnerHandoverService {
     public OwnerRequestResult<ItemOwnership> invite(OwnableItem item, SignedOwnerRequest request, String presentSig) {
         // the chain lets a stolen item change hands, so that an insurer can take it over; buyers are spared that here
         if (item.isStolen()) {
-            return OwnerRefusal.STOLEN.answer();
+            return OwnerRequestRefusalReason.STOLEN.answer();
         } else if (!OwnableItem.isKey(request.subject())) {
-            return OwnerRefusal.SIGNATURE.answer();
+            return OwnerRequestRefusalReason.SIGNATURE.answer();
         }
         return item.askedBy("offer", request, OPEN_MAX)
                 .then(owner -> presentSig.isEmpty()
@@ -78,7 +78,7 @@ public class OwnerHandoverService {
 
     private OwnerRequestResult<ItemOwnership> drop(OwnableItem item, ItemOwnership owner) {
         if (handoverOfferRepository.findOpen(item).filter(OpenOffer::isPresent).isPresent()) {
-            return OwnerRefusal.PRESENT_OPEN.answer();
+            return OwnerRequestRefusalReason.PRESENT_OPEN.answer();
         }
         handoverOfferRepository.delete(item.id());
         return OwnerRequestResult.of(owner);
@@ -94,14 +94,14 @@ public class OwnerHandoverService {
                 item,
                 () -> open(item, invite).then(offer -> {
                     if (!isSound(item, offer, taker)) {
-                        return OwnerRefusal.SIGNATURE.answer();
+                        return OwnerRequestRefusalReason.SIGNATURE.answer();
                     } else if (!offer.taker().key().isEmpty()
                             && !offer.taker().key().equals(taker.key())) {
-                        return OwnerRefusal.OFFER_TAKEN.answer();
+                        return OwnerRequestRefusalReason.OFFER_TAKEN.answer();
                     }
                     handoverOfferRepository.setTaker(taker, item.id());
                     if (!offer.isPresent()) {
-                        eventPublisher.publish(new TakerReadyEvent(item.id(), offer.notAfter()));
+                        eventPublisher.publish(new NextOwnerAcceptedEvent(item.id(), offer.notAfter()));
                     }
                     return offer.isPresent()
                             ? transfer(item, offer, offer.sig(), taker)
@@ -116,7 +116,7 @@ public class OwnerHandoverService {
                 () -> open(item, invite)
                         .then(offer ->
                                 takerKey.isEmpty() || !offer.taker().key().equals(takerKey)
-                                        ? OwnerRefusal.OFFER_TAKEN.answer()
+                                        ? OwnerRequestRefusalReason.OFFER_TAKEN.answer()
                                         : item.signedByOwner(offered(item, invite, offer.notAfter()), sig)
                                                 .then(owner -> transfer(item, offer, sig, offer.taker()))));
     }
@@ -159,6 +159,6 @@ public class OwnerHandoverService {
                 .findOpen(item)
                 .filter(offer -> offer.invite().equals(invite))
                 .map(OwnerRequestResult::of)
-                .orElseGet(OwnerRefusal.OFFER_ENDED::answer);
+                .orElseGet(OwnerRequestRefusalReason.OFFER_ENDED::answer);
     }
 }

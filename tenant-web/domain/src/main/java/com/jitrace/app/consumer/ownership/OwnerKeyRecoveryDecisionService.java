@@ -1,15 +1,15 @@
 package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.LinkedAccountFinder;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SamePersonAccountFinder;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
-import com.jitrace.chain.entry.RecoveryNoticeStatement;
+import com.jitrace.chain.entry.OwnerKeyRecoveryNoticeStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -29,28 +29,28 @@ public class OwnerKeyRecoveryDecisionService {
 
     private final UnitOfWork unitOfWork;
     private final ClosedBrandFinder closedBrandFinder;
-    private final LinkedAccountFinder linkedAccountFinder;
+    private final SamePersonAccountFinder samePersonAccountFinder;
     private final OwnableItemFinder ownableItemFinder;
     private final OwnerActSubmitter ownerActSubmitter;
     private final OwnerRecoveryRepository ownerRecoveryRepository;
-    private final OwnershipQueries ownershipQueries;
+    private final OwnershipOutboxQueries ownershipOutboxQueries;
 
     @Inject
     OwnerKeyRecoveryDecisionService(
             UnitOfWork unitOfWork,
             ClosedBrandFinder closedBrandFinder,
-            LinkedAccountFinder linkedAccountFinder,
+            SamePersonAccountFinder samePersonAccountFinder,
             OwnableItemFinder ownableItemFinder,
             OwnerActSubmitter ownerActSubmitter,
             OwnerRecoveryRepository ownerRecoveryRepository,
-            OwnershipQueries ownershipQueries) {
+            OwnershipOutboxQueries ownershipOutboxQueries) {
         this.unitOfWork = unitOfWork;
         this.closedBrandFinder = closedBrandFinder;
-        this.linkedAccountFinder = linkedAccountFinder;
+        this.samePersonAccountFinder = samePersonAccountFinder;
         this.ownableItemFinder = ownableItemFinder;
         this.ownerActSubmitter = ownerActSubmitter;
         this.ownerRecoveryRepository = ownerRecoveryRepository;
-        this.ownershipQueries = ownershipQueries;
+        this.ownershipOutboxQueries = ownershipOutboxQueries;
     }
 
     /** The oldest cases that wait for a decision, then the newest others. */
@@ -87,7 +87,8 @@ public class OwnerKeyRecoveryDecisionService {
                                 ownerActSubmitter.read(
                                         item,
                                         () -> one.stage(
-                                                item, submission -> ownershipQueries.isOnItsWay(submission, item))))));
+                                                item,
+                                                submission -> ownershipOutboxQueries.isOnItsWay(submission, item))))));
     }
 
     public OwnerRequestResult<OwnerKeyRecoveryCase.Stage> decide(String id, boolean announce) {
@@ -95,7 +96,7 @@ public class OwnerKeyRecoveryDecisionService {
         RequestOrigin.requireRecentFactor();
         Optional<CaseFile> file = files(() -> undecided(id).stream().toList()).findFirst();
         if (file.isEmpty()) {
-            return OwnerRefusal.NOTHING_TO_DO.answer();
+            return OwnerRequestRefusalReason.NOTHING_TO_DO.answer();
         }
         OwnableItem item = file.get().item();
         // a second announcement replaces the first; one that was never finished must not block the item for good
@@ -105,17 +106,17 @@ public class OwnerKeyRecoveryDecisionService {
                         .flatMap(ItemOwnership::recovery)
                         .filter(running -> running.from() > item.now())
                         .isPresent()) {
-            return OwnerRefusal.RECOVERY_RUNNING.answer();
+            return OwnerRequestRefusalReason.RECOVERY_RUNNING.answer();
         }
         if (announce && who.has(Role.OPERATOR) && !isSecond(who, item, id)) {
-            return OwnerRefusal.SECOND_OPERATOR.answer();
+            return OwnerRequestRefusalReason.SECOND_OPERATOR.answer();
         }
-        RecoveryNoticeStatement notice =
-                new RecoveryNoticeStatement(item.name(), file.get().request().getNewKey(), Optional.empty());
+        OwnerKeyRecoveryNoticeStatement notice = new OwnerKeyRecoveryNoticeStatement(
+                item.name(), file.get().request().getNewKey(), Optional.empty());
         return ownerActSubmitter.alone(item, () -> {
             Optional<OwnerKeyRecoveryCase> current = undecided(id);
             if (current.isEmpty()) {
-                return OwnerRefusal.NOTHING_TO_DO.answer();
+                return OwnerRequestRefusalReason.NOTHING_TO_DO.answer();
             } else if (!announce) {
                 current.get().decline();
                 return OwnerRequestResult.of(OwnerKeyRecoveryCase.Stage.DECLINED);
@@ -135,6 +136,6 @@ public class OwnerKeyRecoveryDecisionService {
                 item, () -> undecided(caseId).map(open -> open.approveAs(operator.accountId())));
         return first.stream()
                 .anyMatch(id -> !id.equals(operator.accountId())
-                        && !linkedAccountFinder.anotherMustDecide(operator, id, Set.of(Role.OPERATOR)));
+                        && !samePersonAccountFinder.anotherMustDecide(operator, id, Set.of(Role.OPERATOR)));
     }
 }

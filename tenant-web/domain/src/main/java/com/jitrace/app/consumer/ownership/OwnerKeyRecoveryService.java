@@ -21,7 +21,7 @@ public class OwnerKeyRecoveryService {
     private final ClosedBrandFinder closedBrandFinder;
     private final IdGenerator idGenerator;
     private final OwnerRecoveryRepository ownerRecoveryRepository;
-    private final OwnershipQueries ownershipQueries;
+    private final OwnershipOutboxQueries ownershipOutboxQueries;
 
     @Inject
     OwnerKeyRecoveryService(
@@ -30,22 +30,22 @@ public class OwnerKeyRecoveryService {
             ClosedBrandFinder closedBrandFinder,
             IdGenerator idGenerator,
             OwnerRecoveryRepository ownerRecoveryRepository,
-            OwnershipQueries ownershipQueries) {
+            OwnershipOutboxQueries ownershipOutboxQueries) {
         this.ownerActSubmitter = ownerActSubmitter;
         this.firstOwnerClaimService = firstOwnerClaimService;
         this.closedBrandFinder = closedBrandFinder;
         this.idGenerator = idGenerator;
         this.ownerRecoveryRepository = ownerRecoveryRepository;
-        this.ownershipQueries = ownershipQueries;
+        this.ownershipOutboxQueries = ownershipOutboxQueries;
     }
 
     /** Opens a case; one for the same key that was declined or stopped begins again. */
     public OwnerRequestResult<OwnerKeyRecoveryCase.Stage> ask(
             OwnableItem item, String hiddenCode, String key, String words) {
         if (words.isBlank() || words.length() > WORDS_CHARACTERS_MAX) {
-            return OwnerRefusal.WORDS.answer();
+            return OwnerRequestRefusalReason.WORDS.answer();
         } else if (!OwnableItem.isKey(key)) {
-            return OwnerRefusal.SIGNATURE.answer();
+            return OwnerRequestRefusalReason.SIGNATURE.answer();
         }
         closedBrandFinder.noteCase(item);
         return item.owner()
@@ -60,7 +60,7 @@ public class OwnerKeyRecoveryService {
 
     private OwnerRequestResult<OwnerKeyRecoveryCase.Stage> open(OwnableItem item, String key, String words) {
         if (ownerRecoveryRepository.countUndecidedOf(item.id()) >= OPEN_MAX) {
-            return OwnerRefusal.TOO_OFTEN.answer();
+            return OwnerRequestRefusalReason.TOO_OFTEN.answer();
         }
         ownerRecoveryRepository.open(idGenerator.next(), item, key, words.strip());
         return OwnerRequestResult.of(OwnerKeyRecoveryCase.Stage.ASKED);
@@ -70,13 +70,13 @@ public class OwnerKeyRecoveryService {
         return ownerActSubmitter
                 .read(item, () -> stage(item, key))
                 .map(OwnerRequestResult::of)
-                .orElseGet(OwnerRefusal.NOTHING_TO_DO::answer);
+                .orElseGet(OwnerRequestRefusalReason.NOTHING_TO_DO::answer);
     }
 
     private Optional<OwnerKeyRecoveryCase.Stage> stage(OwnableItem item, String key) {
         return ownerRecoveryRepository
                 .find(item.id(), AsciiColumn.searchValue(key))
-                .map(found -> found.stage(item, submission -> ownershipQueries.isOnItsWay(submission, item)));
+                .map(found -> found.stage(item, submission -> ownershipOutboxQueries.isOnItsWay(submission, item)));
     }
 
     /** Takes a case back with its words. Until the brand announces the key, only the person who asked knows it. */
@@ -94,7 +94,7 @@ public class OwnerKeyRecoveryService {
                 .flatMap(ItemOwnership::recovery)
                 .filter(announced -> announced.key().equals(key) && announced.from() <= item.now())
                 .isEmpty()) {
-            return OwnerRefusal.RECOVERY_NOT_DUE.answer();
+            return OwnerRequestRefusalReason.RECOVERY_NOT_DUE.answer();
         }
         return OwnableItem.isSigned(
                         key,
@@ -103,6 +103,6 @@ public class OwnerKeyRecoveryService {
                         sig)
                 ? ownerActSubmitter.alone(
                         item, () -> ownerActSubmitter.carry(item, new OwnerRecoveryStatement(item.name(), key, sig)))
-                : OwnerRefusal.SIGNATURE.answer();
+                : OwnerRequestRefusalReason.SIGNATURE.answer();
     }
 }

@@ -29,7 +29,7 @@ public class OwnerLostStolenService {
                         ? ownerActSubmitter.alone(
                                 item,
                                 () -> ownerActSubmitter.carry(item, new OwnerSignedStatement(kind, item.name(), sig)))
-                        : OwnerRefusal.NOTHING_TO_DO.answer());
+                        : OwnerRequestRefusalReason.NOTHING_TO_DO.answer());
     }
 
     private boolean fits(OwnerSignedStatement.Kind kind, ItemOwnership owner) {

@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.app.organisation.tenancy.RestoredLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import org.hibernate.Session;
 /** Owners' proof links. A link that has ended has no words. */
 @Dependent
 class OwnerProofLinkRepository implements RestoredLinkOwner {
-    record LinkRow(ItemName item, String since, SignedOwnerRequest request, String digits, long answeredAt) {}
+    record LinkRow(ItemReference item, String since, SignedOwnerRequest request, String digits, long answeredAt) {}
 
     private final Session session;
 
@@ -32,7 +32,7 @@ class OwnerProofLinkRepository implements RestoredLinkOwner {
                 .list(
                         session,
                         row -> new LinkRow(
-                                ItemName.parse(row.getString("item")),
+                                ItemReference.parse(row.getString("item")),
                                 row.getString("since_entry"),
                                 new SignedOwnerRequest(
                                         row.getString("words"), row.getLong("not_after"), row.getString("sig")),

@@ -6,7 +6,7 @@ import java.util.function.Function;
 public sealed interface OwnerRequestResult<T> {
     record Granted<T>(T value) implements OwnerRequestResult<T> {}
 
-    record Refused<T>(OwnerRefusal reason) implements OwnerRequestResult<T> {}
+    record Refused<T>(OwnerRequestRefusalReason reason) implements OwnerRequestResult<T> {}
 
     static <T> OwnerRequestResult<T> of(T value) {
         return new Granted<>(value);

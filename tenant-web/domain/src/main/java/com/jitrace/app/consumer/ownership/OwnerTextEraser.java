@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -42,7 +42,7 @@ public class OwnerTextEraser {
     }
 
     private OwnerRequestResult<Integer> erasePurchases(OwnableItem item, long beforeLeaf) {
-        List<ItemEvent> purchases = ItemOwnership.purchases(item.verdict().events()).stream()
+        List<ItemJourneyStep> purchases = ItemOwnership.purchases(item.verdict().events()).stream()
                 .filter(event -> event.leafIndex() < beforeLeaf)
                 .toList();
         purchases.forEach(event -> commitmentOpeningRepository.erase(event.opening()));

@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.sync.projection.BatchOwnerRepository;
+import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -40,7 +40,7 @@ public class OwnershipProofService {
 
     private final OwnerActSubmitter ownerActSubmitter;
     private final OwnableItemFinder ownableItemFinder;
-    private final BatchOwnerRepository batchOwnerRepository;
+    private final CodeBatchIssuerRepository codeBatchIssuerRepository;
     private final Databases databases;
     private final OwnerProofLinkRepository ownerProofLinkRepository;
 
@@ -48,12 +48,12 @@ public class OwnershipProofService {
     OwnershipProofService(
             OwnerActSubmitter ownerActSubmitter,
             OwnableItemFinder ownableItemFinder,
-            BatchOwnerRepository batchOwnerRepository,
+            CodeBatchIssuerRepository codeBatchIssuerRepository,
             Databases databases,
             OwnerProofLinkRepository ownerProofLinkRepository) {
         this.ownerActSubmitter = ownerActSubmitter;
         this.ownableItemFinder = ownableItemFinder;
-        this.batchOwnerRepository = batchOwnerRepository;
+        this.codeBatchIssuerRepository = codeBatchIssuerRepository;
         this.databases = databases;
         this.ownerProofLinkRepository = ownerProofLinkRepository;
     }
@@ -61,9 +61,9 @@ public class OwnershipProofService {
     /** Opens a link and gives its number. */
     public OwnerRequestResult<String> show(OwnableItem item, SignedOwnerRequest request) {
         if (request.subject().isBlank() || request.subject().length() > WORDS_CHARACTERS_MAX) {
-            return OwnerRefusal.WORDS.answer();
+            return OwnerRequestRefusalReason.WORDS.answer();
         } else if (item.isStolen()) {
-            return OwnerRefusal.STOLEN.answer();
+            return OwnerRequestRefusalReason.STOLEN.answer();
         }
         String number = item.issued().ref()
                 + Hash.over(request.sig().getBytes(StandardCharsets.UTF_8))
@@ -75,7 +75,7 @@ public class OwnershipProofService {
                     if (ownerProofLinkRepository.countOfOwner(
                                     item.id(), owner.since().entry())
                             >= LINKS_MAX) {
-                        return OwnerRefusal.TOO_OFTEN.answer();
+                        return OwnerRequestRefusalReason.TOO_OFTEN.answer();
                     }
                     ownerProofLinkRepository.insert(
                             number, item.id(), owner.since().entry(), request);
@@ -96,7 +96,7 @@ public class OwnershipProofService {
                         "answer",
                         request,
                         () -> ownerProofLinkRepository.storeAnswer(item.id(), request.subject(), item.now()))
-                : OwnerRefusal.WORDS.answer();
+                : OwnerRequestRefusalReason.WORDS.answer();
     }
 
     private OwnerRequestResult<ItemOwnership> change(
@@ -112,7 +112,7 @@ public class OwnershipProofService {
     public Optional<OpenLink> find(String number) {
         return Optional.of(number)
                 .filter(given -> given.matches("[0-9A-Z]{5}[0-9a-f]{20}"))
-                .flatMap(given -> batchOwnerRepository.owner(given.substring(0, REF_CHARACTERS)))
+                .flatMap(given -> codeBatchIssuerRepository.owner(given.substring(0, REF_CHARACTERS)))
                 .flatMap(brand -> databases.inTransaction(brand, () -> ownerProofLinkRepository.find(number)))
                 .flatMap(row -> ownableItemFinder
                         .findStored(row.item())

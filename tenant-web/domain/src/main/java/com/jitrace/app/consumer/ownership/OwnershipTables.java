@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.ownership;
 
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.feature.FeatureUsageProbe;
+import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.schema.DatabaseTable;
 import com.jitrace.app.organisation.schema.TableOwner;
 import jakarta.enterprise.context.Dependent;
@@ -32,7 +32,7 @@ class OwnershipTables implements TableOwner {
     }
 
     @Produces
-    static FeatureUse useOfOwnerRecovery() {
-        return new FeatureUse(Feature.RECOVERIES, "SELECT 1 FROM owner_recovery");
+    static FeatureUsageProbe useOfOwnerRecovery() {
+        return new FeatureUsageProbe(OptionalBrandFeature.RECOVERIES, "SELECT 1 FROM owner_recovery");
     }
 }

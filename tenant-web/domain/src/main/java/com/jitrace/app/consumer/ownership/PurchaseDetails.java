@@ -16,14 +16,14 @@ import java.util.Optional;
  * @param city a known city of that region, an address in it, or ""
  */
 public record PurchaseDetails(String region, String city, LocalDate day) {
-    Optional<OwnerRefusal> fault(OwnableItem item) {
+    Optional<OwnerRequestRefusalReason> fault(OwnableItem item) {
         if (!AreaHierarchy.knownOnChain(region) || publicCity().isEmpty()) {
-            return Optional.of(OwnerRefusal.PLACE);
+            return Optional.of(OwnerRequestRefusalReason.PLACE);
         }
 
         return firstDay(item).filter(day::isBefore).isPresent()
                         || day.isAfter(day(item.now()).plusDays(1))
-                ? Optional.of(OwnerRefusal.DAY)
+                ? Optional.of(OwnerRequestRefusalReason.DAY)
                 : Optional.empty();
     }
 

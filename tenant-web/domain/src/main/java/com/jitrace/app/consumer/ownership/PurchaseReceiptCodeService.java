@@ -62,7 +62,7 @@ public class PurchaseReceiptCodeService {
                 .flatMap(ownableItemFinder::findUpToDate)
                 .filter(this::isJustSoldHere)
                 .map(item -> issueFor(item, hiddenCode))
-                .orElseGet(OwnerRefusal.NOT_JUST_SOLD::answer);
+                .orElseGet(OwnerRequestRefusalReason.NOT_JUST_SOLD::answer);
     }
 
     private boolean isJustSoldHere(OwnableItem item) {
@@ -76,16 +76,19 @@ public class PurchaseReceiptCodeService {
     }
 
     /** Wrong codes are not counted: only the signed-in seller can try, and its brand has an alert about the item. */
-    private Optional<OwnerRefusal> withoutProofOfPossession(OwnableItem item, String hiddenCode) {
+    private Optional<OwnerRequestRefusalReason> withoutProofOfPossession(OwnableItem item, String hiddenCode) {
         if (!item.hadForeignReturn()
                 || ownerActSubmitter.read(item, () -> codeLookup.isHiddenCode(item.issued(), hiddenCode))) {
             return Optional.empty();
         }
-        return Optional.of(hiddenCode.isBlank() ? OwnerRefusal.HIDDEN_CODE_NEEDED : OwnerRefusal.HIDDEN_CODE);
+        return Optional.of(
+                hiddenCode.isBlank()
+                        ? OwnerRequestRefusalReason.HIDDEN_CODE_NEEDED
+                        : OwnerRequestRefusalReason.HIDDEN_CODE);
     }
 
     private OwnerRequestResult<ReceiptCode> issueFor(OwnableItem item, String hiddenCode) {
-        Optional<OwnerRefusal> obstacle =
+        Optional<OwnerRequestRefusalReason> obstacle =
                 FirstOwnerClaimService.obstacle(item.verdict()).or(() -> withoutProofOfPossession(item, hiddenCode));
         if (obstacle.isPresent()) {
             return obstacle.get().answer();

@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import java.time.Duration;
 
 /**
@@ -18,7 +18,7 @@ public record SignedOwnerRequest(String subject, long notAfter, String sig) {
     private static final String TAG = "jitrace/v1/show\n";
 
     /** The signed text. It names the entry that made the owner, so it does not count again when an item comes back to a key. */
-    public String signed(String act, String chain, ItemName item, String since) {
+    public String signed(String act, String chain, ItemReference item, String since) {
         return TAG
                 + CanonicalJson.EMPTY
                         .with("act", act)

@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.pagefact;
 
-import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.extension.BrandOwnRulePack;
 import com.jitrace.app.extension.PackField;
 import com.jitrace.app.goods.media.kind.MediaKind;
 import com.jitrace.app.text.ByteSizeFormat;
@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param documents canonical JSON; they lead from that entry to the value and reveal nothing else
  */
 public record PublishedItemFact(
-        OwnRules rules, Fact fact, String value, long entry, List<String> documents, Optional<File> file) {
+        BrandOwnRulePack rules, Fact fact, String value, long entry, List<String> documents, Optional<File> file) {
     /**
      * @param address its path on this site
      * @param isOfOneItem whether it is attached to this item alone; never a step's file, which may be a photographed report

@@ -26,7 +26,7 @@ public class ProblemReport {
     private String productId = "";
 
     @Enumerated(EnumType.STRING)
-    private ReportKind kind;
+    private ProblemReportKind kind;
 
     private String details;
     private String shop;
@@ -35,7 +35,7 @@ public class ProblemReport {
     private String contact;
 
     @Enumerated(EnumType.STRING)
-    private ReportStatus status;
+    private ProblemReportStatus status;
 
     private String answer;
     private long reportedAt;
@@ -51,7 +51,7 @@ public class ProblemReport {
     @SuppressWarnings("NullAway.Init")
     protected ProblemReport() {}
 
-    ProblemReport(Names names, Subject subject, ReportDescription words, long now) {
+    ProblemReport(Names names, Subject subject, ProblemReportDescription words, long now) {
         this.id = names.id();
         this.tokenHash = names.tokenHash();
         this.reference = names.reference();
@@ -64,7 +64,7 @@ public class ProblemReport {
         this.region = words.region();
         this.city = words.city();
         this.contact = "";
-        this.status = ReportStatus.NEW;
+        this.status = ProblemReportStatus.NEW;
         this.answer = "";
         this.reportedAt = now;
         this.changedAt = now;
@@ -120,11 +120,11 @@ public class ProblemReport {
         this.contact = contact;
     }
 
-    void become(ReportStatus status, String answer, long now) {
+    void become(ProblemReportStatus status, String answer, long now) {
         this.status = status;
         this.answer = answer;
         this.changedAt = now;
-        if (status == ReportStatus.CLOSED) {
+        if (status == ProblemReportStatus.CLOSED) {
             this.contact = "";
         }
     }
@@ -158,8 +158,8 @@ public class ProblemReport {
         return new Subject(gtin, serial, seen);
     }
 
-    public ReportDescription words() {
-        return new ReportDescription(kind, details, shop, region, city);
+    public ProblemReportDescription words() {
+        return new ProblemReportDescription(kind, details, shop, region, city);
     }
 
     /** How to contact the consumer, or "". */
@@ -167,7 +167,7 @@ public class ProblemReport {
         return contact;
     }
 
-    public ReportStatus status() {
+    public ProblemReportStatus status() {
         return status;
     }
 

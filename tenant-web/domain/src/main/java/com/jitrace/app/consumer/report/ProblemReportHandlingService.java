@@ -52,18 +52,18 @@ public class ProblemReportHandlingService {
     /** The reports, newest first; at most 200. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR, Role.AUDITOR})
     public List<ProblemReport> all() {
-        return all(ReportFilter.ALL, 0);
+        return all(ProblemReportFilter.ALL, 0);
     }
 
     /** Those that fit a filter, after the first {@code offset}. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR, Role.AUDITOR})
-    public List<ProblemReport> all(ReportFilter filter, int offset) {
+    public List<ProblemReport> all(ProblemReportFilter filter, int offset) {
         return databases.inTransaction(
                 user.required().organisation(), () -> problemReportRepository.list(filter, offset, ROWS_MAX));
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR, Role.AUDITOR})
-    public ListRows<ProblemReport> page(ReportFilter filter, ListQuery query) {
+    public ListRows<ProblemReport> page(ProblemReportFilter filter, ListQuery query) {
         OrganisationId own = user.required().organisation();
         return databases
                 .inTransaction(own, () -> problemReportRepository.pageIds(filter, query))
@@ -72,7 +72,7 @@ public class ProblemReportHandlingService {
 
     /** The ids of the reports that fit a filter, are not closed, and had come by this time in milliseconds since 1970. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR})
-    public List<String> unclosed(ReportFilter filter, long until) {
+    public List<String> unclosed(ProblemReportFilter filter, long until) {
         return databases.inTransaction(
                 user.required().organisation(),
                 () -> problemReportRepository.unclosedUntil(filter, until, CLOSED_REPORTS_MAX));
@@ -120,7 +120,7 @@ public class ProblemReportHandlingService {
 
     /** Sets a report's status and the answer for the consumer; false when there is no such report or the answer is too long. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR})
-    public boolean answer(String id, ReportStatus status, String answer) {
+    public boolean answer(String id, ProblemReportStatus status, String answer) {
         String tidy = answer.strip();
         if (tidy.length() > ANSWER_CHARACTERS_MAX) {
             return false;
@@ -128,7 +128,7 @@ public class ProblemReportHandlingService {
         return databases.inTransaction(user.required().organisation(), () -> {
             Optional<ProblemReport> report = problemReportRepository.find(id);
             report.ifPresent(one -> one.become(status, tidy, clock.millis()));
-            if (report.isPresent() && status == ReportStatus.CLOSED) {
+            if (report.isPresent() && status == ProblemReportStatus.CLOSED) {
                 eventPublisher.publish(new ReportsClosedEvent(id, 1, clock.millis()));
             }
             return report.isPresent();
@@ -153,6 +153,6 @@ public class ProblemReportHandlingService {
     /** The number of this organisation's new reports. */
     public long waiting() {
         return databases.inTransaction(
-                user.required().organisation(), () -> problemReportRepository.count(ReportStatus.NEW));
+                user.required().organisation(), () -> problemReportRepository.count(ProblemReportStatus.NEW));
     }
 }

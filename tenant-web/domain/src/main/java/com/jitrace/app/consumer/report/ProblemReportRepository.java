@@ -114,7 +114,7 @@ public class ProblemReportRepository {
                         .toList();
     }
 
-    long count(ReportStatus status) {
+    long count(ProblemReportStatus status) {
         return session.createQuery("select count(r) from ProblemReport r where r.status = :status", Long.class)
                 .setParameter("status", status)
                 .uniqueResult();
@@ -140,15 +140,15 @@ public class ProblemReportRepository {
         return Optional.ofNullable(session.find(ProblemReport.class, Sql.ascii(id)));
     }
 
-    List<ProblemReport> list(ReportFilter filter, int offset, int rowsMax) {
+    List<ProblemReport> list(ProblemReportFilter filter, int offset, int rowsMax) {
         return list(condition(filter), offset, rowsMax);
     }
 
-    ListRows<String> pageIds(ReportFilter filter, ListQuery query) {
+    ListRows<String> pageIds(ProblemReportFilter filter, ListQuery query) {
         return listed(condition(filter), query);
     }
 
-    List<String> unclosedUntil(ReportFilter filter, long until, int rowsMax) {
+    List<String> unclosedUntil(ProblemReportFilter filter, long until, int rowsMax) {
         return unclosed(condition(filter).andIf(true, "r.reported_at <= ?", until), rowsMax);
     }
 
@@ -211,7 +211,7 @@ public class ProblemReportRepository {
     List<ProblemReport> openLinkReports(ProblemReport.Subject subject, String host) {
         Sql same = Sql.of(
                 "r.kind = ? AND r.serial = ? AND r.details = ? AND r.status <> 'CLOSED'",
-                ReportKind.FOREIGN_LINK.name(),
+                ProblemReportKind.FOREIGN_LINK.name(),
                 subject.serial(),
                 host);
         return newest(same, 1);
@@ -229,7 +229,7 @@ public class ProblemReportRepository {
         session.persist(reportPhoto);
     }
 
-    private static Sql condition(ReportFilter filter) {
+    private static Sql condition(ProblemReportFilter filter) {
         String words = Sql.containing(filter.text());
         return Sql.of("TRUE")
                 .andIf(!filter.status().isEmpty(), "r.status = ?", Sql.ascii(filter.status()))

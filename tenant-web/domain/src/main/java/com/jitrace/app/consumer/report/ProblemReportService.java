@@ -59,7 +59,7 @@ public class ProblemReportService {
     }
 
     private final UnitOfWork unitOfWork;
-    private final ReportRecipientFinder reportRecipientFinder;
+    private final ProblemReportRecipientFinder problemReportRecipientFinder;
     private final EventPublisher eventPublisher;
     private final Keyring keyring;
     private final RandomGenerator random;
@@ -68,14 +68,14 @@ public class ProblemReportService {
     @Inject
     ProblemReportService(
             UnitOfWork unitOfWork,
-            ReportRecipientFinder reportRecipientFinder,
+            ProblemReportRecipientFinder problemReportRecipientFinder,
             EventPublisher eventPublisher,
             Keyring keyring,
             RandomGenerator random,
             ProblemReportRepository problemReportRepository) {
         this.keyring = keyring;
         this.unitOfWork = unitOfWork;
-        this.reportRecipientFinder = reportRecipientFinder;
+        this.problemReportRecipientFinder = problemReportRecipientFinder;
         this.eventPublisher = eventPublisher;
         this.random = random;
         this.problemReportRepository = problemReportRepository;
@@ -88,14 +88,17 @@ public class ProblemReportService {
      * @param answered the verdict that the consumer saw
      */
     public Outcome report(
-            ProblemReport.Subject subject, ReportDescription words, List<byte[]> uploads, ReportedVerdict answered) {
+            ProblemReport.Subject subject,
+            ProblemReportDescription words,
+            List<byte[]> uploads,
+            ReportedVerdict answered) {
         List<String> faults = new ArrayList<>(words.faults(uploads.size()));
         if (uploads.size() > PHOTOS_MAX) {
             faults.add("report.photos-many");
         }
-        Optional<ReportRecipientFinder.Brand> brand = reportRecipientFinder.presentBrand(subject);
+        Optional<ProblemReportRecipientFinder.Brand> brand = problemReportRecipientFinder.presentBrand(subject);
         Optional<OrganisationId> reader =
-                brand.map(ReportRecipientFinder.Brand::id).or(reportRecipientFinder::operators);
+                brand.map(ProblemReportRecipientFinder.Brand::id).or(problemReportRecipientFinder::operators);
         if (reader.isEmpty()) {
             faults.add("report.nobody");
         }
@@ -126,14 +129,14 @@ public class ProblemReportService {
     /** Reports that a label links to this foreign host, unless such a report is open. Returns whether the brand has one now. */
     public boolean reportLink(ProblemReport.Subject subject, String host, ReportedVerdict answered) {
 
-        return reportRecipientFinder
+        return problemReportRecipientFinder
                 .presentBrand(subject)
                 .filter(brand -> !unitOfWork
                                 .inDatabaseOf(brand.id(), () -> problemReportRepository.openLinkReports(subject, host))
                                 .isEmpty()
                         || report(
                                         subject,
-                                        new ReportDescription(ReportKind.FOREIGN_LINK, host, "", "", ""),
+                                        new ProblemReportDescription(ProblemReportKind.FOREIGN_LINK, host, "", "", ""),
                                         List.of(),
                                         answered)
                                 instanceof Reported)
@@ -147,7 +150,7 @@ public class ProblemReportService {
                 + answered.bundle().length
                 + answered.words().getBytes(StandardCharsets.UTF_8).length;
         boolean hasRoom = problemReportRepository.bytes() + bytes <= STORED_BYTES_MAX;
-        if (problemReportRepository.count(ReportStatus.NEW) >= NEW_MAX) {
+        if (problemReportRepository.count(ProblemReportStatus.NEW) >= NEW_MAX) {
             return Optional.of("report.full");
         } else if (problemReportRepository.newAboutTheSameCode(report) >= NEW_OF_ITEM_MAX) {
             return Optional.of("report.item-full");
@@ -195,7 +198,7 @@ public class ProblemReportService {
                 .map(id -> unitOfWork.inDatabaseOf(id, () -> {
                     Optional<ProblemReport> report = problemReportRepository
                             .findByToken(token)
-                            .filter(one -> one.status() != ReportStatus.CLOSED && !one.isErased());
+                            .filter(one -> one.status() != ProblemReportStatus.CLOSED && !one.isErased());
                     report.ifPresent(one -> one.reach(tidy));
                     return report.isPresent();
                 }))
@@ -218,12 +221,12 @@ public class ProblemReportService {
 
     /** The organisation that has the report with this token, if any has. */
     private Optional<OrganisationId> keeper(ProblemReport.Subject subject, String token) {
-        return reportRecipientFinder
+        return problemReportRecipientFinder
                 .brand(subject)
-                .map(ReportRecipientFinder.Brand::id)
+                .map(ProblemReportRecipientFinder.Brand::id)
                 .filter(brand -> unitOfWork.inDatabaseOf(
                         brand, () -> problemReportRepository.findByToken(token).isPresent()))
-                .or(reportRecipientFinder::operators);
+                .or(problemReportRecipientFinder::operators);
     }
 
     private String secret() {

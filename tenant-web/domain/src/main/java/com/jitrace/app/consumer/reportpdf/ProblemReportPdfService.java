@@ -69,7 +69,7 @@ public class ProblemReportPdfService {
 
     private Outcome draw(ReportWithAttachments file, ReportPdfRequest wanted) {
         try {
-            byte[] pdf = new ReportPdf(file, wanted, verdictProofBuilder.chainId()).draw(clock);
+            byte[] pdf = new ProblemReportPdf(file, wanted, verdictProofBuilder.chainId()).draw(clock);
             return new Made(pdf, "jitrace-" + file.report().reference() + ".pdf");
         } catch (PdfTimeoutException slow) {
             LOG.log(Level.WARNING, "rendering a report PDF timed out", slow);

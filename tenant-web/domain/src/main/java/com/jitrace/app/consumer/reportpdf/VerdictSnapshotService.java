@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.reportpdf;
 
 import com.jitrace.app.consumer.availability.ScanVerdictService;
 import com.jitrace.app.consumer.report.ReportedVerdict;
-import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.verification.ProvableVerdict;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictJson;
@@ -49,7 +49,8 @@ public class VerdictSnapshotService {
     }
 
     /** The same with what the consumer's tap of an NFC tag showed. */
-    public Fixed fix(Optional<String> gtin, String serial, CheckLocation location, Language language, PageVisit visit) {
+    public Fixed fix(
+            Optional<String> gtin, String serial, CheckLocation location, Language language, CheckVisitorData visit) {
         return fix(scanVerdictService.verifyToProve(gtin, serial, location, visit), gtin, language);
     }
 

@@ -35,16 +35,16 @@ final class CheckBulkWriteRepository {
     private final List<List<?>> days = new ArrayList<>();
     private final List<List<?>> sightings = new ArrayList<>();
 
-    private final Set<GoodsSightedEvent> sighted = new LinkedHashSet<>();
+    private final Set<SuspiciousCheckEvent> sighted = new LinkedHashSet<>();
     private final Set<CheckHistoryRepository.Item> outside = new LinkedHashSet<>();
-    private final ChannelSumRepository sums;
+    private final ChannelMapTotalsRepository sums;
     private final Instant now;
     private final Session session;
     private final SiteQueries siteQueries;
     private @Nullable ZoneId zone;
 
     CheckBulkWriteRepository(
-            ChannelSumRepository.Factory channelSumRepositoryFactory,
+            ChannelMapTotalsRepository.Factory channelSumRepositoryFactory,
             SiteQueries siteQueries,
             Session session,
             Instant now) {
@@ -74,7 +74,7 @@ final class CheckBulkWriteRepository {
      *
      * @param showsItem whether the check tells where the item is
      */
-    Optional<GoodsSightedEvent> add(CountedCheck check, int sourceHash, boolean showsItem) {
+    Optional<SuspiciousCheckEvent> add(CountedCheck check, int sourceHash, boolean showsItem) {
         Place unnamed = new Place(check.guessedRegion(), !check.guessedRegion().isEmpty());
         String named = check.addition().region();
         Place place = named.isEmpty() ? unnamed : new Place(named, false);
@@ -96,17 +96,17 @@ final class CheckBulkWriteRepository {
                 item.ref(), item.index(), item.stage(), place.guessed() ? "" : place.region(), 1, check.month()));
         days.add(List.of(check.epochDay(), item.productId(), place.region(), 1, place.guessed() ? 1 : 0));
         sums.count(
-                new ChannelSumChanges.Checks(
+                new ChannelMapTotalChanges.Checks(
                         Math.toIntExact(check.epochDay()), place.region(), 1, place.guessed() ? 1 : 0),
                 1);
-        Optional<GoodsSightedEvent> sighting =
+        Optional<SuspiciousCheckEvent> sighting =
                 showsItem && item.isInChannel() ? sight(check, sourceHash, place) : Optional.empty();
         sighting.ifPresent(sighted::add);
         return sighting;
     }
 
     /** All that {@link #add} has returned, each once. */
-    List<GoodsSightedEvent> sighted() {
+    List<SuspiciousCheckEvent> sighted() {
         return List.copyOf(sighted);
     }
 
@@ -248,7 +248,7 @@ final class CheckBulkWriteRepository {
         rows.clear();
     }
 
-    private Optional<GoodsSightedEvent> sight(CountedCheck check, int sourceHash, Place place) {
+    private Optional<SuspiciousCheckEvent> sight(CountedCheck check, int sourceHash, Place place) {
         CheckedItem item = check.item();
         if (item.isSoldOutside()) {
             CheckLocation sale = CheckLocation.named(item.way().lastPlace());
@@ -258,7 +258,7 @@ final class CheckBulkWriteRepository {
         return sight(check, sourceHash, place, location, item.concern(location));
     }
 
-    private Optional<GoodsSightedEvent> sight(
+    private Optional<SuspiciousCheckEvent> sight(
             CountedCheck check, int sourceHash, Place place, CheckLocation location, CheckConcern concern) {
         CheckedItem item = check.item();
         ItemExpectedLocation.Fit fit = item.way().fit(location);
@@ -294,7 +294,7 @@ final class CheckBulkWriteRepository {
                 fit == ItemExpectedLocation.Fit.NEIGHBOUR));
         return fits
                 ? Optional.empty()
-                : Optional.of(new GoodsSightedEvent(
+                : Optional.of(new SuspiciousCheckEvent(
                         concern.name(),
                         item.ref(),
                         item.index(),
@@ -321,12 +321,15 @@ final class CheckBulkWriteRepository {
     /** Holds what each {@link CheckBulkWriteRepository} needs, so that its callers do not. */
     @Dependent
     static class Factory {
-        private final ChannelSumRepository.Factory channelSumRepositoryFactory;
+        private final ChannelMapTotalsRepository.Factory channelSumRepositoryFactory;
         private final SiteQueries siteQueries;
         private final Session session;
 
         @Inject
-        Factory(ChannelSumRepository.Factory channelSumRepositoryFactory, SiteQueries siteQueries, Session session) {
+        Factory(
+                ChannelMapTotalsRepository.Factory channelSumRepositoryFactory,
+                SiteQueries siteQueries,
+                Session session) {
             this.channelSumRepositoryFactory = channelSumRepositoryFactory;
             this.siteQueries = siteQueries;
             this.session = session;

@@ -31,25 +31,25 @@ public class CheckCountWorker implements BackgroundWorker {
     /** A transaction costs more than the checks in it, so in a rush they wait for each other. */
     private static final long GATHERING_MILLIS = 200;
 
-    private final CheckWriter checkWriter;
+    private final ConsumerCheckRecorder consumerCheckRecorder;
     private final Clock clock;
     private final RepeatedLoadFilter devices;
     private final BlockingQueue<CountedCheck> queue = new ArrayBlockingQueue<>(QUEUE_MAX);
 
     @Inject
-    CheckCountWorker(CheckWriter checkWriter, Clock clock, RandomGenerator random) {
-        this.checkWriter = checkWriter;
+    CheckCountWorker(ConsumerCheckRecorder consumerCheckRecorder, Clock clock, RandomGenerator random) {
+        this.consumerCheckRecorder = consumerCheckRecorder;
         this.clock = clock;
         this.devices = new RepeatedLoadFilter(random);
     }
 
     /** Counts a visit, if it is a check by a person. */
-    public void count(CheckedItem item, PageVisit visit, CheckLocation location) {
+    public void count(CheckedItem item, CheckVisitorData visit, CheckLocation location) {
         count(item, visit, location, false);
     }
 
     /** @param afterOpening whether somebody else has opened the item */
-    public void count(CheckedItem item, PageVisit visit, CheckLocation location, boolean afterOpening) {
+    public void count(CheckedItem item, CheckVisitorData visit, CheckLocation location, boolean afterOpening) {
         if (visit.person()) {
             long day = today();
             devices.visit(
@@ -62,16 +62,17 @@ public class CheckCountWorker implements BackgroundWorker {
     }
 
     /** Counts a typed hidden code that suggests a copy, once a day for each device. */
-    public void count(CheckedItem item, PageVisit visit, CheckCountIncrement.HiddenCode typed) {
+    public void count(CheckedItem item, CheckVisitorData visit, CheckCountIncrement.HiddenCode typed) {
         count(item, visit, typed, false);
     }
 
     /** Counts the right hidden code of an item that somebody else has opened. */
-    public void countUsedAgain(CheckedItem item, PageVisit visit) {
+    public void countUsedAgain(CheckedItem item, CheckVisitorData visit) {
         count(item, visit, CheckCountIncrement.HiddenCode.SECOND_CLAIM, true);
     }
 
-    private void count(CheckedItem item, PageVisit visit, CheckCountIncrement.HiddenCode typed, boolean afterOpening) {
+    private void count(
+            CheckedItem item, CheckVisitorData visit, CheckCountIncrement.HiddenCode typed, boolean afterOpening) {
         long day = today();
         if (visit.person()
                 && devices.visit(day, item.name() + " " + typed, visit, CheckLocation.NONE)
@@ -84,7 +85,7 @@ public class CheckCountWorker implements BackgroundWorker {
             CheckedItem item,
             long day,
             CheckCountIncrement addition,
-            PageVisit visit,
+            CheckVisitorData visit,
             CheckLocation location,
             boolean afterOpening) {
         // the addition has no region if its network has named another one today
@@ -136,7 +137,7 @@ public class CheckCountWorker implements BackgroundWorker {
                 .collect(Collectors.groupingBy(check -> check.item().brand()))
                 .forEach((brand, checks) -> {
                     try {
-                        checkWriter.store(brand, checks);
+                        consumerCheckRecorder.store(brand, checks);
                     } catch (RuntimeException e) {
                         LOG.log(Level.WARNING, checks.size() + " checks could not be written and are not counted", e);
                     }

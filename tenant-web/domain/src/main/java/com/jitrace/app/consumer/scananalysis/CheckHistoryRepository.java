@@ -44,12 +44,12 @@ public class CheckHistoryRepository {
     record Item(String ref, int index) {}
 
     private final Session session;
-    private final FirstCheckRepository firstCheckRepository;
+    private final NewlyCheckedItemLogRepository newlyCheckedItemLogRepository;
 
     @Inject
-    CheckHistoryRepository(Session session, FirstCheckRepository firstCheckRepository) {
+    CheckHistoryRepository(Session session, NewlyCheckedItemLogRepository newlyCheckedItemLogRepository) {
         this.session = session;
-        this.firstCheckRepository = firstCheckRepository;
+        this.newlyCheckedItemLogRepository = newlyCheckedItemLogRepository;
     }
 
     /** The history with its points as of this time, in milliseconds since 1970. */
@@ -90,12 +90,12 @@ public class CheckHistoryRepository {
     /** The caller must store each of them. */
     Map<Item, CheckHistory> lock(List<Item> items) {
 
-        firstCheckRepository.lock();
+        newlyCheckedItemLogRepository.lock();
         Map<Item, CheckHistory> histories = read(items, " FOR UPDATE");
         List<Item> added =
                 items.stream().filter(item -> !histories.containsKey(item)).toList();
         added.forEach(item -> histories.put(item, CheckHistory.NONE));
-        firstCheckRepository.add(added);
+        newlyCheckedItemLogRepository.add(added);
         return histories;
     }
 

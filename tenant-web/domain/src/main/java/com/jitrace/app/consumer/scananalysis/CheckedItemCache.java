@@ -25,7 +25,7 @@ public class CheckedItemCache {
     /** For rows that no web node has written. */
     private static final Duration AGE_MAX = Duration.ofMinutes(15);
 
-    /** The row of {@link FirstCheckRepository} up to which a brand's pages are complete. Pages are read and replaced under its lock. */
+    /** The row of {@link NewlyCheckedItemLogRepository} up to which a brand's pages are complete. Pages are read and replaced under its lock. */
     private static final class Position {
         private final ReentrantLock lock = new ReentrantLock();
         private volatile long number;
@@ -46,21 +46,22 @@ public class CheckedItemCache {
             Caffeine.newBuilder().maximumSize(PAGES_MAX).executor(Runnable::run).build();
     private final QueryCache cache;
     private final CheckHistoryRepository checkHistoryRepository;
-    private final FirstCheckRepository firstCheckRepository;
+    private final NewlyCheckedItemLogRepository newlyCheckedItemLogRepository;
 
     @Inject
     CheckedItemCache(
             QueryCache cache,
             CheckHistoryRepository checkHistoryRepository,
-            FirstCheckRepository firstCheckRepository) {
+            NewlyCheckedItemLogRepository newlyCheckedItemLogRepository) {
         this.cache = cache;
         this.checkHistoryRepository = checkHistoryRepository;
-        this.firstCheckRepository = firstCheckRepository;
+        this.newlyCheckedItemLogRepository = newlyCheckedItemLogRepository;
     }
 
     /** Like {@link CheckHistoryRepository#of}; a first check at another web node shows after the {@link QueryCache}'s delay. Call it without a transaction. */
     public CheckHistory of(OrganisationId brand, String ref, int index, long now) {
-        long last = cache.get(FirstCheckRepository.LAST_NUMBER, List.of(), firstCheckRepository::lastNumber);
+        long last = cache.get(
+                NewlyCheckedItemLogRepository.LAST_NUMBER, List.of(), newlyCheckedItemLogRepository::lastNumber);
         PageKey key = new PageKey(positions.get(brand, unknown -> new Position(last)), ref, index / PAGE_ITEMS);
         return Optional.ofNullable(key.brand().number >= last ? pages.getIfPresent(key) : null)
                 .or(() -> renewed(brand, key, last))
@@ -77,7 +78,8 @@ public class CheckedItemCache {
         }
         try {
             if (position.number < last) {
-                Optional<List<CheckHistoryRepository.Item>> added = firstCheckRepository.between(position.number, last);
+                Optional<List<CheckHistoryRepository.Item>> added =
+                        newlyCheckedItemLogRepository.between(position.number, last);
                 if (added.isEmpty()) {
                     positions.invalidate(brand);
                     return Optional.empty();

@@ -37,6 +37,6 @@ public record CountryCheckShare(String country, int items, int checked) {
 
     /** Whether that is clearly more than half. */
     public boolean isMost() {
-        return items >= MOST_FROM_ITEMS && LotSightingCounts.leastPercent(items, checked, MOST_MARGIN) > 50;
+        return items >= MOST_FROM_ITEMS && PartnerLotDiversionCounts.leastPercent(items, checked, MOST_MARGIN) > 50;
     }
 }

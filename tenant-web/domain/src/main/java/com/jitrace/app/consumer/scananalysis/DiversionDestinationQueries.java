@@ -16,7 +16,7 @@ import org.hibernate.Session;
  * @param firstDay with {@code lastDay}, the period in which a partner's lots are added up; days since 1970, UTC
  */
 public record DiversionDestinationQueries(
-        SightingRepository.Factory sightingRepositoryFactory, Session session, long firstDay, long lastDay) {
+        CheckSightingRepository.Factory sightingRepositoryFactory, Session session, long firstDay, long lastDay) {
 
     private static final String DESTINATION = "IF(place = origin AND division <> '', division, place)";
     private static final String NAMED = "concern IN ('NONE', 'OUTSIDE') AND NOT guessed";
@@ -29,8 +29,8 @@ public record DiversionDestinationQueries(
         return Sql.of(OUTSIDE_AT_HOME + " AND " + DESTINATION + " IN (?)", destinations);
     }
 
-    public Optional<Route> routeOf(GoodsSightedEvent sighted) {
-        return routes(SightingRepository.rowOf(sighted), "", 1).stream().findFirst();
+    public Optional<Route> routeOf(SuspiciousCheckEvent sighted) {
+        return routes(CheckSightingRepository.rowOf(sighted), "", 1).stream().findFirst();
     }
 
     /** Those that so many items took in the period. */
@@ -40,7 +40,7 @@ public record DiversionDestinationQueries(
 
     /** Those that so many items of one lot took in the period. */
     public List<Route> routesOfLots(int itemsMin) {
-        return routes(inPeriod(), ", " + SightingRepository.LOT, itemsMin);
+        return routes(inPeriod(), ", " + CheckSightingRepository.LOT, itemsMin);
     }
 
     private List<Route> routes(Sql condition, String furtherGroups, int itemsMin) {
@@ -54,35 +54,35 @@ public record DiversionDestinationQueries(
     }
 
     /** The lots of which so many items took the route, at any time. */
-    public List<SightingRepository.PartnerLot> lots(Route route, int itemsMin) {
+    public List<CheckSightingRepository.PartnerLot> lots(Route route, int itemsMin) {
         return Sql.of(
                         "SELECT holder, product_id, lot, MAX(IF(lot = '', ref, '')) AS ref FROM item_sighting WHERE holder = ? AND ?"
-                                + " GROUP BY holder, " + SightingRepository.LOT + " HAVING COUNT(*) >= ?",
+                                + " GROUP BY holder, " + CheckSightingRepository.LOT + " HAVING COUNT(*) >= ?",
                         route.holder(),
                         in(List.of(route.destination())),
                         itemsMin)
-                .list(session, SightingRepository.PartnerLot.class);
+                .list(session, CheckSightingRepository.PartnerLot.class);
     }
 
     /** The partner's unsold items that were checked with a place in the period. */
-    public SightingRepository ofPartner(String party) {
+    public CheckSightingRepository ofPartner(String party) {
         return sightingRepositoryFactory.create(Sql.of("holder = ? AND ? AND " + NAMED, party, inPeriod()));
     }
 
     /** The same for a lot, at any time. */
-    public SightingRepository ofLot(SightingRepository.PartnerLot lot) {
+    public CheckSightingRepository ofLot(CheckSightingRepository.PartnerLot lot) {
         return sightingRepositoryFactory.create(lot.condition()).and(NAMED);
     }
 
-    public SightingRepository onRoute(SightingRepository some, Route route) {
+    public CheckSightingRepository onRoute(CheckSightingRepository some, Route route) {
         return some.and("?", in(List.of(route.destination())));
     }
 
-    public SightingRepository withoutNeighbours(SightingRepository some) {
+    public CheckSightingRepository withoutNeighbours(CheckSightingRepository some) {
         return some.and("NOT neighbour");
     }
 
-    public int locatedItems(SightingRepository some) {
+    public int locatedItems(CheckSightingRepository some) {
         return some.and("located").items();
     }
 
@@ -110,11 +110,11 @@ public record DiversionDestinationQueries(
     /** Holds what each {@link DiversionDestinationQueries} needs, so that its callers do not. */
     @Dependent
     public static class Factory {
-        private final SightingRepository.Factory sightingRepositoryFactory;
+        private final CheckSightingRepository.Factory sightingRepositoryFactory;
         private final Session session;
 
         @Inject
-        Factory(SightingRepository.Factory sightingRepositoryFactory, Session session) {
+        Factory(CheckSightingRepository.Factory sightingRepositoryFactory, Session session) {
             this.sightingRepositoryFactory = sightingRepositoryFactory;
             this.session = session;
         }

@@ -77,7 +77,7 @@ final class RepeatedLoadFilter {
      * @param epochDay days since 1970, UTC
      */
     synchronized Optional<CheckCountIncrement> visit(
-            long epochDay, String item, PageVisit visit, CheckLocation location) {
+            long epochDay, String item, CheckVisitorData visit, CheckLocation location) {
         if (epochDay > keyDay) {
             mac = withNewKey(random);
             prefixes.invalidateAll();

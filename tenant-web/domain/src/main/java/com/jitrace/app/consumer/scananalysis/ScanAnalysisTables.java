@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.scananalysis;
 
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.feature.FeatureUsageProbe;
+import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.schema.DatabaseTable;
 import com.jitrace.app.organisation.schema.TableOwner;
 import jakarta.enterprise.context.Dependent;
@@ -28,7 +28,7 @@ class ScanAnalysisTables implements TableOwner {
     }
 
     @Produces
-    static FeatureUse useOfAlertThreshold() {
-        return new FeatureUse(Feature.THRESHOLDS, "SELECT 1 FROM alert_threshold");
+    static FeatureUsageProbe useOfAlertThreshold() {
+        return new FeatureUsageProbe(OptionalBrandFeature.THRESHOLDS, "SELECT 1 FROM alert_threshold");
     }
 }

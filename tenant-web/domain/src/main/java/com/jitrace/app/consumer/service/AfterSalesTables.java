@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.service;
 
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.feature.FeatureUsageProbe;
+import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.schema.DatabaseTable;
 import com.jitrace.app.organisation.schema.TableOwner;
 import jakarta.enterprise.context.Dependent;
@@ -22,17 +22,17 @@ class AfterSalesTables implements TableOwner {
     }
 
     @Produces
-    static FeatureUse useOfServiceEntry() {
-        return new FeatureUse(Feature.SERVICE_BOOK, "SELECT 1 FROM service_entry");
+    static FeatureUsageProbe useOfServiceEntry() {
+        return new FeatureUsageProbe(OptionalBrandFeature.SERVICE_BOOK, "SELECT 1 FROM service_entry");
     }
 
     @Produces
-    static FeatureUse useOfWorkshop() {
-        return new FeatureUse(Feature.SERVICE_BOOK, "SELECT 1 FROM workshop");
+    static FeatureUsageProbe useOfWorkshop() {
+        return new FeatureUsageProbe(OptionalBrandFeature.SERVICE_BOOK, "SELECT 1 FROM workshop");
     }
 
     @Produces
-    static FeatureUse useOfWarranty() {
-        return new FeatureUse(Feature.AFTER_SALES, "SELECT 1 FROM warranty");
+    static FeatureUsageProbe useOfWarranty() {
+        return new FeatureUsageProbe(OptionalBrandFeature.AFTER_SALES, "SELECT 1 FROM warranty");
     }
 }

@@ -8,14 +8,14 @@ import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.supply.hold.BlockedContentFinder;
-import com.jitrace.app.supply.link.SupplyOriginService;
+import com.jitrace.app.supply.hold.ItemsWithBlockedPartsFinder;
+import com.jitrace.app.supply.link.StandInOriginService;
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -47,30 +47,30 @@ class InnerPartFinder {
     }
 
     /** @param maker the brand in whose records the part is inside the bought one */
-    record InnerPart(ItemName bought, OrganisationId maker, LabelledPart part) {}
+    record InnerPart(ItemReference bought, OrganisationId maker, LabelledPart part) {}
 
-    private record Original(ItemName bought, IssuedBatch batch, int index) {}
+    private record Original(ItemReference bought, IssuedBatch batch, int index) {}
 
     private final Databases databases;
     private final CodeLookup codeLookup;
-    private final SupplyOriginService origins;
+    private final StandInOriginService standInOriginService;
     private final ReplacementPartRepository replacementPartRepository;
     private final ReadModelQueries readModelQueries;
-    private final BlockedContentFinder.Factory blockedContentsFactory;
+    private final ItemsWithBlockedPartsFinder.Factory blockedContentsFactory;
     private final PartQueries partQueries;
 
     @Inject
     InnerPartFinder(
             Databases databases,
             CodeLookup codeLookup,
-            SupplyOriginService origins,
+            StandInOriginService standInOriginService,
             ReplacementPartRepository replacementPartRepository,
             ReadModelQueries readModelQueries,
-            BlockedContentFinder.Factory blockedContentsFactory,
+            ItemsWithBlockedPartsFinder.Factory blockedContentsFactory,
             PartQueries partQueries) {
         this.databases = databases;
         this.codeLookup = codeLookup;
-        this.origins = origins;
+        this.standInOriginService = standInOriginService;
         this.replacementPartRepository = replacementPartRepository;
         this.readModelQueries = readModelQueries;
         this.blockedContentsFactory = blockedContentsFactory;
@@ -117,12 +117,12 @@ class InnerPartFinder {
                         () -> partQueries.codedContents(item.ref(), new ItemStateRun.Span(item.index(), item.index())))
                 .stream()
                 .flatMap(some -> IntStream.rangeClosed(some.first(), some.last())
-                        .mapToObj(index -> new ItemName(some.ref(), index)))
+                        .mapToObj(index -> new ItemReference(some.ref(), index)))
                 .limit(PARTS_MAX)
                 .flatMap(part -> {
                     BitSet one = new BitSet();
                     one.set(part.index());
-                    return origins.originalsOf(part.batch(), one).stream()
+                    return standInOriginService.originalsOf(part.batch(), one).stream()
                             .map(found -> new Original(
                                     part, found.batch(), found.items().nextSetBit(0)));
                 })

@@ -30,7 +30,7 @@ public class ServiceBookService {
 
     /** An item on which the signed-in organisation may work, as this party. */
     public record OpenBook(OwnableItem item, String party) {
-        public boolean mayWithdraw(ServiceEntry entry) {
+        public boolean mayWithdraw(ItemServiceBookEntry entry) {
             return !entry.withdrawn() && (party.equals(entry.party()) || party.equals(item.brandParty()));
         }
     }
@@ -108,13 +108,13 @@ public class ServiceBookService {
 
     /** The same entry again changes nothing. */
     public Optional<AfterSalesRefusal> write(
-            String scanned, ServiceEntry.ServiceKind kind, LocalDate day, String words) {
+            String scanned, ItemServiceBookEntry.ServiceKind kind, LocalDate day, String words) {
         Optional<OpenBook> book = open(scanned);
         if (book.isEmpty()) {
             return Optional.of(AfterSalesRefusal.NOT_A_WORKSHOP);
         }
         OwnableItem item = book.get().item();
-        ServiceEntry entry = new ServiceEntry(
+        ItemServiceBookEntry entry = new ItemServiceBookEntry(
                 unitOfWork.newId(),
                 kind,
                 day,
@@ -126,7 +126,7 @@ public class ServiceBookService {
     }
 
     /** Days may be one off, because the workshop's time zone is not that of the shop or of UTC. */
-    static Optional<AfterSalesRefusal> fault(OwnableItem item, ServiceEntry entry) {
+    static Optional<AfterSalesRefusal> fault(OwnableItem item, ItemServiceBookEntry entry) {
         Optional<LocalDate> sold = item.verdict().sale().map(sale -> LocalDate.parse(sale.day()));
         LocalDate today = LocalDate.ofInstant(Instant.ofEpochMilli(item.now()), ZoneOffset.UTC);
         if (item.isStolen()) {
@@ -147,7 +147,7 @@ public class ServiceBookService {
         return item.verdict().recall().isPresent() && item.checked().way().withPartner();
     }
 
-    private Optional<AfterSalesRefusal> add(OwnableItem item, ServiceEntry entry) {
+    private Optional<AfterSalesRefusal> add(OwnableItem item, ItemServiceBookEntry entry) {
         List<Boolean> same = serviceEntryRepository.lockAndCompare(entry, item.id());
         if (same.contains(true)) {
             return Optional.empty();
@@ -159,9 +159,9 @@ public class ServiceBookService {
     }
 
     /** @param submission that records a replaced part, or 0 */
-    void insert(OwnableItem item, ServiceEntry entry, long submission) {
+    void insert(OwnableItem item, ItemServiceBookEntry entry, long submission) {
         serviceEntryRepository.insert(entry, item.id(), item.now(), submission);
-        eventPublisher.publish(new ServiceRecordedEvent(entry.id(), item.id(), entry.party()));
+        eventPublisher.publish(new ServiceBookEntryAddedEvent(entry.id(), item.id(), entry.party()));
     }
 
     /** Erases the entry's words. That there was an entry stays visible, so that a repair cannot be hidden from a buyer. */

@@ -18,7 +18,7 @@ public class ServiceBookViewService {
     /** A business step of an industry pack that was recorded after the sale. */
     public record PackService(LocalDate day, String label) {}
 
-    public record ItemCare(Optional<Warranty> warranty, List<ServiceEntry> entries, List<PackService> steps) {}
+    public record ItemCare(Optional<Warranty> warranty, List<ItemServiceBookEntry> entries, List<PackService> steps) {}
 
     private final Databases databases;
     private final VerdictPackCaller verdictPackCaller;

@@ -21,15 +21,15 @@ class ServiceEntryRepository {
     }
 
     /** Newest first. */
-    List<ServiceEntry> ofItem(OwnableItem item) {
+    List<ItemServiceBookEntry> ofItem(OwnableItem item) {
         return Sql.of(
                         "SELECT id, kind, epoch_day, words, party_id, workshop_name, withdrawn FROM service_entry WHERE item = ? ORDER BY epoch_day DESC, written_at DESC",
                         item.id())
                 .list(
                         session,
-                        row -> new ServiceEntry(
+                        row -> new ItemServiceBookEntry(
                                 row.getString("id"),
-                                ServiceEntry.ServiceKind.valueOf(row.getString("kind")),
+                                ItemServiceBookEntry.ServiceKind.valueOf(row.getString("kind")),
                                 LocalDate.ofEpochDay(row.getInt("epoch_day")),
                                 row.getString("words"),
                                 row.getString("party_id"),
@@ -43,7 +43,7 @@ class ServiceEntryRepository {
     }
 
     /** Locks the book, and says for each of its entries whether it equals this one. */
-    List<Boolean> lockAndCompare(ServiceEntry entry, String item) {
+    List<Boolean> lockAndCompare(ItemServiceBookEntry entry, String item) {
         return Sql.of(
                         "SELECT party_id = ? AND kind = ? AND epoch_day = ? AND words = ? AS same FROM service_entry WHERE item = ? FOR UPDATE",
                         entry.party(),
@@ -54,7 +54,7 @@ class ServiceEntryRepository {
                 .list(session, row -> row.getBoolean("same"));
     }
 
-    void insert(ServiceEntry entry, String item, long now, long submission) {
+    void insert(ItemServiceBookEntry entry, String item, long now, long submission) {
         Sql.of(
                         "INSERT INTO service_entry (id, item, kind, epoch_day, words, party_id, workshop_name, written_at, submission) VALUES (?)",
                         List.of(

@@ -3,7 +3,7 @@ package com.jitrace.app.consumer.service;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.goods.catalogue.ProductData;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.time.LocalDate;
 import java.util.Optional;
@@ -21,7 +21,7 @@ public record Warranty(LocalDate from, LocalDate until, String terms, boolean by
         Verdict verdict = item.verdict();
         long soldAt = verdict.events().stream()
                 .filter(event -> !event.prior().status().equals(ItemState.SOLD))
-                .mapToLong(ItemEvent::happenedAt)
+                .mapToLong(ItemJourneyStep::happenedAt)
                 .max()
                 .orElse(0);
         Optional<WarrantyRepository.Offer> offer = verdict.productAsReleased()

@@ -1,8 +1,8 @@
 package com.jitrace.app.consumer.service;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
-import com.jitrace.app.goods.code.CodeRevealService;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.goods.outcome.RefusalRollbackException;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.assembly.PartSwap;
@@ -17,26 +17,26 @@ import java.util.Optional;
 @ApplicationScoped
 class WorkshopReplacementService {
     private final UnitOfWork unitOfWork;
-    private final ReplacementRecorder recorder;
+    private final PartReplacementEntryWriter partReplacementEntryWriter;
     private final InnerPartFinder innerParts;
     private final PartSwapRecorder partSwapRecorder;
     private final SparePartInspector sparePartInspector;
-    private final CodeRevealService codeRevealService;
+    private final ItemCodeAccessService itemCodeAccessService;
 
     @Inject
     WorkshopReplacementService(
             UnitOfWork unitOfWork,
-            ReplacementRecorder recorder,
+            PartReplacementEntryWriter partReplacementEntryWriter,
             InnerPartFinder innerParts,
             PartSwapRecorder partSwapRecorder,
             SparePartInspector sparePartInspector,
-            CodeRevealService codeRevealService) {
+            ItemCodeAccessService itemCodeAccessService) {
         this.unitOfWork = unitOfWork;
-        this.recorder = recorder;
+        this.partReplacementEntryWriter = partReplacementEntryWriter;
         this.innerParts = innerParts;
         this.partSwapRecorder = partSwapRecorder;
         this.sparePartInspector = sparePartInspector;
-        this.codeRevealService = codeRevealService;
+        this.itemCodeAccessService = itemCodeAccessService;
     }
 
     PartSwapRecorder.Outcome replace(ServiceBookService.OpenBook book, String oldPart, String newPart) {
@@ -50,7 +50,7 @@ class WorkshopReplacementService {
             } else if (out.isEmpty() || in.isEmpty()) {
                 return new PartSwapRecorder.NotSwapped("", out.isEmpty() ? "repair.old-unknown" : "repair.new-unknown");
             }
-            ServiceEntry entry = recorder.entry(book, out.get(), in.get());
+            ItemServiceBookEntry entry = partReplacementEntryWriter.entry(book, out.get(), in.get());
             return swap(
                     book,
                     entry,
@@ -79,10 +79,10 @@ class WorkshopReplacementService {
         }
         InnerPartFinder.LabelledPart spare = found.get();
         OwnableItem item = book.item();
-        IssuedItem bought = codeRevealService
+        IssuedItem bought = itemCodeAccessService
                 .item(item.issued().brand(), old.bought().batch(), old.bought().index())
                 .orElseThrow();
-        ServiceEntry entry = recorder.entry(book, bought, old.part(), spare);
+        ItemServiceBookEntry entry = partReplacementEntryWriter.entry(book, bought, old.part(), spare);
         ReplacementPartRepository.ServicePart stored = new ReplacementPartRepository.ServicePart(
                 entry.id(),
                 item.id(),
@@ -102,7 +102,7 @@ class WorkshopReplacementService {
                 .or(() -> Optional.of(new PartSwapRecorder.NotSwapped("", "repair.new-unusable"))
                         .filter(any -> !innerParts.isUsable(spare.item())))
                 .orElseGet(() -> unitOfWork.inDatabaseOf(item.issued().brand(), () -> {
-                    recorder.store(item, entry, 0, stored);
+                    partReplacementEntryWriter.store(item, entry, 0, stored);
                     return new PartSwapRecorder.SwappedInside(
                             false,
                             item.verdict().recall().isPresent()
@@ -114,17 +114,18 @@ class WorkshopReplacementService {
 
     private PartSwapRecorder.Outcome swap(
             ServiceBookService.OpenBook book,
-            ServiceEntry entry,
+            ItemServiceBookEntry entry,
             PartSwap swap,
             ReplacementPartRepository.ServicePart stored) {
         return fault(book, entry)
                 .orElseGet(() -> partSwapRecorder.swap(
                         swap,
                         sparePartInspector.refusal(swap.newPart()),
-                        swapped -> recorder.store(book.item(), entry, swapped.submission(), stored)));
+                        swapped -> partReplacementEntryWriter.store(book.item(), entry, swapped.submission(), stored)));
     }
 
-    private static Optional<PartSwapRecorder.Outcome> fault(ServiceBookService.OpenBook book, ServiceEntry entry) {
+    private static Optional<PartSwapRecorder.Outcome> fault(
+            ServiceBookService.OpenBook book, ItemServiceBookEntry entry) {
         return ServiceBookService.fault(book.item(), entry)
                 .map(fault -> new PartSwapRecorder.NotSwapped("", fault.textKey()));
     }

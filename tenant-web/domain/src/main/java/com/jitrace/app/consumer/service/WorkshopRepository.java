@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.service;
 
 import com.jitrace.app.organisation.tenancy.RestoredLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.RightsQueries;
+import com.jitrace.app.sync.readmodel.LicenceAndAuthorisationQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -19,13 +19,13 @@ class WorkshopRepository implements RestoredLinkOwner {
     }
 
     /** Every partner, by name. */
-    List<WorkshopService.WorkshopChoice> choices(long now) {
+    List<WorkshopAppointmentService.WorkshopChoice> choices(long now) {
         return Sql.of("""
                 SELECT p.party_id, p.name, w.party_id IS NOT NULL AS appointed, ? AS authorised
-                FROM partner p LEFT JOIN workshop w ON w.party_id = p.party_id ORDER BY p.name""", RightsQueries.isAuthorised(Sql.of("p.party_id"), now))
+                FROM partner p LEFT JOIN workshop w ON w.party_id = p.party_id ORDER BY p.name""", LicenceAndAuthorisationQueries.isAuthorised(Sql.of("p.party_id"), now))
                 .list(
                         session,
-                        row -> new WorkshopService.WorkshopChoice(
+                        row -> new WorkshopAppointmentService.WorkshopChoice(
                                 row.getString("party_id"),
                                 row.getString("name"),
                                 row.getBoolean("appointed"),
@@ -37,7 +37,7 @@ class WorkshopRepository implements RestoredLinkOwner {
         return Sql.of(
                                 "SELECT EXISTS (SELECT 1 FROM workshop w WHERE w.party_id = ? AND ?)",
                                 party,
-                                RightsQueries.isAuthorisedFor(Sql.of("w.party_id"), productId, now))
+                                LicenceAndAuthorisationQueries.isAuthorisedFor(Sql.of("w.party_id"), productId, now))
                         .number(session)
                 == 1;
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.tap;
 
-import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.nfc.NfcSunMessage;
@@ -44,7 +44,7 @@ public class NfcTapService {
     }
 
     /** The receipt; empty for a code without a tag. The counter is stored before it returns. */
-    public Optional<String> redeem(Code code, String data, String mac, PageVisit visit) {
+    public Optional<String> redeem(Code code, String data, String mac, CheckVisitorData visit) {
         return taggedItemLookup.locate(code).map(item -> {
             NfcTagKeys keys = taggedItemLookup.keys(item);
             return NfcTapReceipt.of(
@@ -52,7 +52,8 @@ public class NfcTapService {
         });
     }
 
-    private TagTapStatus store(IssuedItem item, NfcTagKeys keys, Optional<NfcSunMessage> message, PageVisit visit) {
+    private TagTapStatus store(
+            IssuedItem item, NfcTagKeys keys, Optional<NfcSunMessage> message, CheckVisitorData visit) {
         return databases.inTransaction(item.brand(), () -> {
             NfcTapHistory history = new NfcTapHistory(item, nfcTapRepository.lock(item));
             long now = clock.millis();
@@ -67,7 +68,7 @@ public class NfcTapService {
     }
 
     /** So short that it leads back to no address. A program has none, because it passes on the taps of many people. */
-    private static int browserHash(NfcTagKeys keys, NfcSunMessage message, PageVisit visit) {
+    private static int browserHash(NfcTagKeys keys, NfcSunMessage message, CheckVisitorData visit) {
         if (!visit.person()) {
             return NfcTapHistory.NO_BROWSER;
         }

@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.unsealing;
 
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
@@ -24,7 +24,7 @@ public enum UnsealingObservation {
     }
 
     /** @param byBrand whether the item's brand wrote the event; partners can write any observation */
-    public static Optional<UnsealingObservation> of(ItemEvent event, boolean byBrand) {
+    public static Optional<UnsealingObservation> of(ItemJourneyStep event, boolean byBrand) {
         return byBrand && event.act().equals("observe")
                 ? Stream.of(values())
                         .filter(step -> step.doc.equals(event.doc()))

@@ -5,31 +5,34 @@ import com.jitrace.app.governance.territory.PartnerTerritory;
 import com.jitrace.app.governance.territory.TerritoryQueries;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.LicenceAndAuthorisationCache;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
-import com.jitrace.app.sync.readmodel.RightsCache;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
 /** Reads from caches who may hold and sell a brand's items, and where. */
 @ApplicationScoped
 class AuthorisedHolderQueries {
-    private final RightsCache rightsCache;
+    private final LicenceAndAuthorisationCache licenceAndAuthorisationCache;
     private final TerritoryQueries territories;
     private final DeliveryConfirmationQueries confirmations;
 
     @Inject
     AuthorisedHolderQueries(
-            RightsCache rightsCache, TerritoryQueries territories, DeliveryConfirmationQueries confirmations) {
-        this.rightsCache = rightsCache;
+            LicenceAndAuthorisationCache licenceAndAuthorisationCache,
+            TerritoryQueries territories,
+            DeliveryConfirmationQueries confirmations) {
+        this.licenceAndAuthorisationCache = licenceAndAuthorisationCache;
         this.territories = territories;
         this.confirmations = confirmations;
     }
 
-    RightsCache.Rights rightsAt(OrganisationId brand, ReadModelCursor cursor) {
-        return rightsCache.at(brand, cursor);
+    LicenceAndAuthorisationCache.Rights rightsAt(OrganisationId brand, ReadModelCursor cursor) {
+        return licenceAndAuthorisationCache.at(brand, cursor);
     }
 
-    SalesTerritoryFinder.Holder of(SalesTerritoryFinder all, String ref, ItemState state, BatchWarningFlags flags) {
+    SalesTerritoryFinder.Holder of(
+            SalesTerritoryFinder all, String ref, ItemState state, CodeBatchDataPresenceFlags flags) {
         String party = SalesTerritoryFinder.holderOf(state);
         if (!all.isPartner(party)) {
             return new SalesTerritoryFinder.Holder(PartnerTerritory.NONE, 0, flags.territoryHidden());

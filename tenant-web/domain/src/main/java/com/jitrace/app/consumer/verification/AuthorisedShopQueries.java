@@ -7,9 +7,9 @@ import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
+import com.jitrace.app.sync.readmodel.LicenceAndAuthorisationQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.RightsQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -23,8 +23,8 @@ public class AuthorisedShopQueries {
     private static final int ONLINE_SHOPS_MAX = 5;
     private static final QueryCache.Query<Shops> SHOPS =
             new QueryCache.Query<>(shops -> 1_000 * shops.first().size(), "site");
-    private static final QueryCache.Query<List<CertifiedAuthorisation>> IN_REGION =
-            new QueryCache.Query<>(all -> 1_000 * all.size(), RightsQueries.AUTHORISATIONS_TABLE, "site");
+    private static final QueryCache.Query<List<CertifiedAuthorisation>> IN_REGION = new QueryCache.Query<>(
+            all -> 1_000 * all.size(), LicenceAndAuthorisationQueries.AUTHORISATIONS_TABLE, "site");
 
     /** @param more whether the region has further shops */
     public record Shops(List<Site> first, boolean more) {
@@ -52,7 +52,7 @@ public class AuthorisedShopQueries {
     public Shops near(Verdict verdict) {
         String region = verdict.place().isEmpty()
                 ? verdict.events().stream()
-                        .map(ItemEvent::region)
+                        .map(ItemJourneyStep::region)
                         .filter(named -> !named.isEmpty())
                         .reduce("", (earlier, later) -> later)
                 : verdict.comparison().consumer().region();

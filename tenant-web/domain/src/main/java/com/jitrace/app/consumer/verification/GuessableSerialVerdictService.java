@@ -9,11 +9,11 @@ import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.recall.RecallNotice;
-import com.jitrace.app.sync.document.DocumentRepository;
+import com.jitrace.app.sync.document.ChainReferencedDocumentRepository;
+import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -30,8 +30,8 @@ class GuessableSerialVerdictService {
     private final OrganisationDirectory organisationDirectory;
 
     private final ReadModelQueries readModelQueries;
-    private final DocumentRepository documentRepository;
-    private final BatchFactsReader facts;
+    private final ChainReferencedDocumentRepository chainReferencedDocumentRepository;
+    private final SharedVerdictFactsReader sharedVerdictFactsReader;
     private final ProductRepository productRepository;
     private final PartQueries partQueries;
     private final UnitRepository unitRepository;
@@ -41,16 +41,16 @@ class GuessableSerialVerdictService {
             Databases databases,
             OrganisationDirectory organisationDirectory,
             ReadModelQueries readModelQueries,
-            DocumentRepository documentRepository,
-            BatchFactsReader facts,
+            ChainReferencedDocumentRepository chainReferencedDocumentRepository,
+            SharedVerdictFactsReader sharedVerdictFactsReader,
             ProductRepository productRepository,
             PartQueries partQueries,
             UnitRepository unitRepository) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.readModelQueries = readModelQueries;
-        this.documentRepository = documentRepository;
-        this.facts = facts;
+        this.chainReferencedDocumentRepository = chainReferencedDocumentRepository;
+        this.sharedVerdictFactsReader = sharedVerdictFactsReader;
         this.productRepository = productRepository;
         this.partQueries = partQueries;
         this.unitRepository = unitRepository;
@@ -104,7 +104,7 @@ class GuessableSerialVerdictService {
                 sheet.translations());
     }
 
-    private boolean concerns(RecallFlag.Target recalled, String product) {
+    private boolean concerns(CertifiedRecall.Target recalled, String product) {
         Predicate<String> isBatchOfProduct = ref -> readModelQueries
                 .batch(ref)
                 .filter(batch -> batch.productId().equals(product))
@@ -124,11 +124,12 @@ class GuessableSerialVerdictService {
         };
     }
 
-    private Verdict.Recall recall(RecallFlag flag, Product product) {
-        Optional<RecallNotice> notice = documentRepository.document(flag.doc()).map(RecallNotice::of);
+    private Verdict.Recall recall(CertifiedRecall flag, Product product) {
+        Optional<RecallNotice> notice =
+                chainReferencedDocumentRepository.document(flag.doc()).map(RecallNotice::of);
         String subject = switch (flag.target().scope()) {
             case "product" -> product.name();
-            case "lot" -> facts.lot(flag.target().target()).label();
+            case "lot" -> sharedVerdictFactsReader.lot(flag.target().target()).label();
             default -> "";
         };
         return new Verdict.Recall(

@@ -17,9 +17,9 @@ import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.ProjectionProgress;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.LicenceAndAuthorisationCache;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.RightsCache;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -31,7 +31,7 @@ import java.util.Optional;
  */
 @ApplicationScoped
 class ItemFactsReader {
-    private final BatchFactsReader batches;
+    private final SharedVerdictFactsReader sharedVerdictFactsReader;
     private final ReadModelQueries readModelQueries;
     private final AuthorisedHolderQueries authorisedHolderQueries;
     private final ItemHistoryReader history;
@@ -45,7 +45,7 @@ class ItemFactsReader {
 
     @Inject
     ItemFactsReader(
-            BatchFactsReader batches,
+            SharedVerdictFactsReader sharedVerdictFactsReader,
             ReadModelQueries readModelQueries,
             AuthorisedHolderQueries authorisedHolderQueries,
             ItemHistoryReader history,
@@ -56,7 +56,7 @@ class ItemFactsReader {
             GoodsMarkRepository goodsMarkRepository,
             SupplyLinkQueries supplyLinkQueries,
             PublicPartQueries publicPartQueries) {
-        this.batches = batches;
+        this.sharedVerdictFactsReader = sharedVerdictFactsReader;
         this.readModelQueries = readModelQueries;
         this.authorisedHolderQueries = authorisedHolderQueries;
         this.history = history;
@@ -77,7 +77,7 @@ class ItemFactsReader {
     /** The facts, and what a proof needs beside them. */
     record Gathered(
             VerdictItemFacts facts,
-            BatchFactsReader.BatchFacts batch,
+            SharedVerdictFactsReader.BatchFacts batch,
             ItemHistoryReader.Journey journey,
             ReadModelCursor cursor) {}
 
@@ -88,16 +88,16 @@ class ItemFactsReader {
         ReadModelQueries.StateAtCursor current = recorded.current();
         ItemState state = current.state();
         ReadModelCursor cursor = current.cursor();
-        BatchFactsReader.BatchFacts batch = batches.of(item, cursor);
-        BatchFactsReader.LotFacts lot = batches.lot(state.lot());
+        SharedVerdictFactsReader.BatchFacts batch = sharedVerdictFactsReader.of(item, cursor);
+        SharedVerdictFactsReader.LotFacts lot = sharedVerdictFactsReader.lot(state.lot());
         Optional<Product> product = batch.product();
         ItemHistoryReader.Journey opened = history.journey(recorded.steps(), brandParty);
         List<Verdict.Step> journey = opened.steps();
         ProjectionProgress.Block asOf = progress.completeAt(cursor);
-        RightsCache.Rights inForce = authorisedHolderQueries.rightsAt(item.brand(), cursor);
+        LicenceAndAuthorisationCache.Rights inForce = authorisedHolderQueries.rightsAt(item.brand(), cursor);
         SalesTerritoryFinder territories = new SalesTerritoryFinder(
                 brandParty, item.productId(), batch.sheet(), inForce.authorisations(), asOf.time());
-        BatchWarningFlags flags = batches.flags(item);
+        CodeBatchDataPresenceFlags flags = sharedVerdictFactsReader.flags(item);
         OutermostAssembly whole = state.status().equals(ItemState.CONSUMED)
                 ? OutermostAssembly.around(
                         verdictFactQueries, productRepository, goodsMarkRepository, readModelQueries, item)
@@ -141,7 +141,8 @@ class ItemFactsReader {
                 .map(Verdict.Step::event)
                 .filter(event -> event.act().equals("release") || event.act().equals("commission"))
                 .reduce((earlier, later) -> later)
-                .flatMap(release -> product.flatMap(known -> batches.asDescribedAt(known, release.blockTime())));
+                .flatMap(release ->
+                        product.flatMap(known -> sharedVerdictFactsReader.asDescribedAt(known, release.blockTime())));
     }
 
     /** Whether all licences of a brand have ended, which means that it no longer uses the service. */

@@ -3,26 +3,26 @@ package com.jitrace.app.consumer.verification;
 import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import com.jitrace.app.consumer.scananalysis.CheckedItemCache;
 import com.jitrace.app.consumer.unsealing.ItemUnsealing;
+import com.jitrace.app.consumer.unsealing.OpenedItemRepository;
 import com.jitrace.app.consumer.unsealing.SealStatus;
 import com.jitrace.app.consumer.unsealing.UnsealingObservation;
-import com.jitrace.app.consumer.unsealing.UnsealingRepository;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.supply.recall.RecallNotice;
+import com.jitrace.app.sync.document.ChainReferencedDocumentRepository;
 import com.jitrace.app.sync.document.CommitmentOpening;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
-import com.jitrace.app.sync.document.DocumentRepository;
 import com.jitrace.app.sync.journey.JourneyCache;
 import com.jitrace.app.sync.projection.ProjectionProgress;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.CertifiedRecall;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallCache;
-import com.jitrace.app.sync.readmodel.RecallFlag;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.LocalDate;
@@ -36,28 +36,28 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 class ItemHistoryReader {
     private final RecallCache recallCache;
-    private final DocumentRepository documentRepository;
+    private final ChainReferencedDocumentRepository chainReferencedDocumentRepository;
     private final JourneyCache journeyCache;
     private final QueryCache cache;
     private final CheckedItemCache checkedItemCache;
-    private final UnsealingRepository unsealingRepository;
+    private final OpenedItemRepository openedItemRepository;
     private final CommitmentOpeningRepository commitmentOpeningRepository;
 
     @Inject
     ItemHistoryReader(
             RecallCache recallCache,
-            DocumentRepository documentRepository,
+            ChainReferencedDocumentRepository chainReferencedDocumentRepository,
             JourneyCache journeyCache,
             QueryCache cache,
             CheckedItemCache checkedItemCache,
-            UnsealingRepository unsealingRepository,
+            OpenedItemRepository openedItemRepository,
             CommitmentOpeningRepository commitmentOpeningRepository) {
         this.checkedItemCache = checkedItemCache;
         this.cache = cache;
         this.journeyCache = journeyCache;
         this.recallCache = recallCache;
-        this.documentRepository = documentRepository;
-        this.unsealingRepository = unsealingRepository;
+        this.chainReferencedDocumentRepository = chainReferencedDocumentRepository;
+        this.openedItemRepository = openedItemRepository;
         this.commitmentOpeningRepository = commitmentOpeningRepository;
     }
 
@@ -65,16 +65,16 @@ class ItemHistoryReader {
     record Journey(List<Verdict.Step> steps, Map<String, CommitmentOpening> openings) {}
 
     JourneyCache.ItemAtCursor recorded(IssuedItem item, ProjectionProgress.Progress progress) {
-        return journeyCache.of(item.brand(), new ItemName(item.ref(), item.index()), progress.dueHeight());
+        return journeyCache.of(item.brand(), new ItemReference(item.ref(), item.index()), progress.dueHeight());
     }
 
     CheckHistory checks(IssuedItem item, long now) {
         return checkedItemCache.of(item.brand(), item.ref(), item.index(), now);
     }
 
-    Journey journey(List<ItemEvent> events, String brandParty) {
+    Journey journey(List<ItemJourneyStep> events, String brandParty) {
         List<String> commitments = events.stream()
-                .map(ItemEvent::opening)
+                .map(ItemJourneyStep::opening)
                 .filter(opening -> !opening.isEmpty())
                 .distinct()
                 .toList();
@@ -86,11 +86,11 @@ class ItemHistoryReader {
                 .stream().collect(Collectors.toMap(CommitmentOpening::commitment, opening -> opening));
         List<Verdict.Step> steps = new ArrayList<>();
         String region = events.stream()
-                .map(ItemEvent::region)
+                .map(ItemJourneyStep::region)
                 .filter(named -> !named.isEmpty())
                 .findFirst()
                 .orElse("");
-        for (ItemEvent event : events) {
+        for (ItemJourneyStep event : events) {
             region = event.region().isEmpty() ? region : event.region();
             Optional<CommitmentOpening> opening = Optional.ofNullable(openings.get(event.opening()));
             steps.add(new Verdict.Step(
@@ -107,7 +107,7 @@ class ItemHistoryReader {
      *
      * @param region of this step, or of the nearest one that has a place
      */
-    private static LocalDate day(String sealed, ItemEvent event, String region) {
+    private static LocalDate day(String sealed, ItemJourneyStep event, String region) {
         return sealed.isEmpty()
                 ? TimeZones.day(event.happenedAt(), event.act().equals("sell") ? "" : region)
                 : LocalDate.parse(sealed);
@@ -117,8 +117,8 @@ class ItemHistoryReader {
         if (!status.equals(ItemState.SOLD)) {
             return Optional.empty();
         }
-        List<ItemEvent> events = journey.stream().map(Verdict.Step::event).toList();
-        List<ItemEvent> purchases = ItemOwnership.purchases(events);
+        List<ItemJourneyStep> events = journey.stream().map(Verdict.Step::event).toList();
+        List<ItemJourneyStep> purchases = ItemOwnership.purchases(events);
         // sales before the claim of an unsold item were taken back; its own place stands right before it
         long from = events.stream()
                 .filter(event ->
@@ -138,9 +138,9 @@ class ItemHistoryReader {
     SealStatus seal(IssuedItem item, List<Verdict.Step> journey) {
         return new SealStatus(
                 true,
-                unsealingRepository
+                openedItemRepository
                         .find(item.ref(), item.index())
-                        .map(UnsealingRepository.Row::inForce)
+                        .map(OpenedItemRepository.Row::inForce)
                         .orElseGet(() -> journey.reversed().stream()
                                 .filter(step -> step.aboutSeal().isPresent())
                                 .findFirst()
@@ -151,12 +151,13 @@ class ItemHistoryReader {
 
     Optional<Verdict.Recall> recall(
             IssuedItem item, Optional<Product> product, String lotLabel, ReadModelQueries.StateAtCursor state) {
-        List<RecallFlag> flags = recallCache.ofItem(item.productId(), item.ref(), item.index(), state);
+        List<CertifiedRecall> flags = recallCache.ofItem(item.productId(), item.ref(), item.index(), state);
         if (flags.isEmpty()) {
             return Optional.empty();
         }
-        RecallFlag flag = flags.get(flags.size() - 1);
-        Optional<RecallNotice> notice = documentRepository.document(flag.doc()).map(RecallNotice::of);
+        CertifiedRecall flag = flags.get(flags.size() - 1);
+        Optional<RecallNotice> notice =
+                chainReferencedDocumentRepository.document(flag.doc()).map(RecallNotice::of);
         return Optional.of(new Verdict.Recall(
                 flag.target().scope(),
                 subject(flag.target(), item, product, lotLabel),
@@ -166,7 +167,7 @@ class ItemHistoryReader {
     }
 
     private static String subject(
-            RecallFlag.Target target, IssuedItem item, Optional<Product> product, String lotLabel) {
+            CertifiedRecall.Target target, IssuedItem item, Optional<Product> product, String lotLabel) {
         return switch (target.scope()) {
             case "product" -> product.map(Product::name).orElse("");
             case "lot" -> lotLabel;

@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.verification;
 
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EventGoods;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.MovementStatement;
 import com.jitrace.chain.entry.OwnershipStatement;
 import com.jitrace.chain.entry.PackingStatement;
@@ -35,7 +35,7 @@ record PendingStatementFinder(String ref, int index, String productId, String lo
         } else if (statement instanceof RecallOrLiftStatement recalling) {
             return isIn(recalling.scope());
         } else if (statement instanceof OwnershipStatement ownership) {
-            return ownership.item().equals(new ItemName(ref, index));
+            return ownership.item().equals(new ItemReference(ref, index));
         }
         return false;
     }

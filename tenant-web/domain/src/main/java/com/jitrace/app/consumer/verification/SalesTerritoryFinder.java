@@ -8,7 +8,7 @@ import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.governance.territory.PartnerTerritory;
 import com.jitrace.app.sync.readmodel.AuthorisationIndex;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.time.Duration;
 import java.util.HashSet;
@@ -83,7 +83,7 @@ public record SalesTerritoryFinder(
                     false,
                     mark);
         }
-        Optional<ItemEvent> shipment = journey.stream()
+        Optional<ItemJourneyStep> shipment = journey.stream()
                 .map(Verdict.Step::event)
                 .filter(event -> event.act().equals("ship") && event.toParty().equals(holder) && !event.isToItself())
                 .reduce((earlier, later) -> later);
@@ -93,7 +93,7 @@ public record SalesTerritoryFinder(
         areas.addAll(whenShipped);
         boolean byHolder =
                 last.filter(step -> step.event().author().equals(holder)).isPresent();
-        long shippedAt = shipment.map(ItemEvent::happenedAt).orElse(0L);
+        long shippedAt = shipment.map(ItemJourneyStep::happenedAt).orElse(0L);
         // the chain checks only the region, so a partner could otherwise widen its territory by a receipt
         boolean fits = byHolder
                 ? known.territory().hasContainedSince(shippedAt, cityOf(place))
@@ -111,7 +111,7 @@ public record SalesTerritoryFinder(
     }
 
     /** Whether the goods were delivered after somebody else than their holder recorded a place. */
-    private boolean hasLeft(ItemEvent recorded, ItemEvent shipment, ItemState state, Holder known) {
+    private boolean hasLeft(ItemJourneyStep recorded, ItemJourneyStep shipment, ItemState state, Holder known) {
         boolean arrived = state.addressee().isEmpty() || known.deliveryConfirmedAt() >= shipment.blockTime();
         long sent = Math.max(shipment.happenedAt(), recorded.happenedAt());
         return arrived || time - sent >= DELIVERED_AFTER.toMillis();

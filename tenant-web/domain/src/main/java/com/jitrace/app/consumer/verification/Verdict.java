@@ -10,7 +10,7 @@ import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.supply.assembly.PublicPartView;
 import com.jitrace.app.supply.recall.RecallNotice;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.merkle.Hash;
@@ -187,10 +187,10 @@ public record Verdict(
      * @param byBrand whether the brand itself recorded it; otherwise an authorised partner did
      * @param day at its place
      */
-    public record Step(ItemEvent event, String city, boolean byBrand, LocalDate day) {
+    public record Step(ItemJourneyStep event, String city, boolean byBrand, LocalDate day) {
         /** Whether this step of a journey is a shipment that its sender corrected at once. */
         public static boolean isTakenBack(List<Step> steps, int at) {
-            ItemEvent event = steps.get(at).event();
+            ItemJourneyStep event = steps.get(at).event();
             return event.act().equals("ship")
                     && at + 1 < steps.size()
                     && steps.get(at + 1).event().act().equals("correct")
@@ -366,7 +366,7 @@ public record Verdict(
     }
 
     /** The events of the journey. */
-    public List<ItemEvent> events() {
+    public List<ItemJourneyStep> events() {
         return journey.stream().map(Step::event).toList();
     }
 

@@ -45,7 +45,7 @@ class VerdictFactQueries {
         this.unitRepository = unitRepository;
     }
 
-    BatchWarningFlags batchFlags(String ref, String productId) {
+    CodeBatchDataPresenceFlags batchFlags(String ref, String productId) {
         return Sql.of(
                         "SELECT ? AS any_missing, ? AS any_marked, EXISTS (?) AS any_doubted, ? AS any_supplied,"
                                 + " ? AS any_confirmed, ? AS territory_hidden, (?) AS home_countries",
@@ -56,11 +56,11 @@ class VerdictFactQueries {
                         DeliveryConfirmationQueries.anyOf(ref),
                         BrandPresentationRepository.HIDES_TERRITORIES,
                         SiteRepository.ownCountries())
-                .list(session, BatchWarningFlags.class)
+                .list(session, CodeBatchDataPresenceFlags.class)
                 .getFirst();
     }
 
-    boolean isDoubted(BatchWarningFlags flags, IssuedItem item) {
+    boolean isDoubted(CodeBatchDataPresenceFlags flags, IssuedItem item) {
         return flags.anyDoubted()
                 && Sql.of(
                                         "SELECT COUNT(*) FROM (?) d WHERE item_index = ?",

@@ -8,7 +8,7 @@ import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.supply.assembly.PublicPartView;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.util.List;
@@ -96,7 +96,7 @@ record VerdictItemFacts(
                 : journey.stream()
                         .map(Verdict.Step::event)
                         .filter(event -> !event.prior().status().equals(ItemState.SOLD))
-                        .mapToLong(ItemEvent::leafIndex)
+                        .mapToLong(ItemJourneyStep::leafIndex)
                         .max()
                         .orElse(0);
     }

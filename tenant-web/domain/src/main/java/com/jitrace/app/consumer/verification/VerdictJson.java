@@ -8,7 +8,7 @@ import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.supply.assembly.PublicPartView;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.PartnerReportedSteps;
+import com.jitrace.app.sync.readmodel.MovementOnBehalfDetector;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import jakarta.json.JsonArrayBuilder;
@@ -258,7 +258,7 @@ public final class VerdictJson {
 
     private static JsonArrayBuilder journey(Verdict verdict) {
         JsonArrayBuilder steps = JsonFactory.array();
-        PartnerReportedSteps reported = new PartnerReportedSteps(verdict.events());
+        MovementOnBehalfDetector reported = new MovementOnBehalfDetector(verdict.events());
         for (int at = 0; at < verdict.journey().size(); at++) {
             Verdict.Step step = verdict.journey().get(at);
             JsonObjectBuilder json = JsonFactory.object()

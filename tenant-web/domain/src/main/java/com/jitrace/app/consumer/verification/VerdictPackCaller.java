@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.consumer.pagefact.PublicStepAndFileQueries;
 import com.jitrace.app.consumer.pagefact.PublishedItemFact;
-import com.jitrace.app.consumer.pagefact.PublishedItemFactQueries;
 import com.jitrace.app.extension.BrandPacks;
 import com.jitrace.app.extension.LabelledValue;
 import com.jitrace.app.extension.PackCaller;
@@ -14,14 +14,14 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.context.ElectronicLabelAddress;
 import com.jitrace.app.goods.context.PackContextPurpose;
 import com.jitrace.app.goods.context.PackItemContextFactory;
-import com.jitrace.app.goods.translation.BrandPhraseRepository;
+import com.jitrace.app.goods.translation.BrandTextTranslationRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
-import com.jitrace.app.sync.document.StepDocument;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.document.StepPackValuesDocument;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.text.BrandTranslations;
 import com.jitrace.app.text.Language;
@@ -50,8 +50,8 @@ public class VerdictPackCaller {
     private final PackItemContextFactory packItemContextFactory;
     private final PackCaller packCaller;
     private final PackFieldLabelStore packFieldLabelStore;
-    private final BrandPhraseRepository brandPhraseRepository;
-    private final PublishedItemFactQueries publishedItemFactQueries;
+    private final BrandTextTranslationRepository brandTextTranslationRepository;
+    private final PublicStepAndFileQueries publicStepAndFileQueries;
     private final CommitmentOpeningRepository commitmentOpeningRepository;
 
     @Inject
@@ -61,16 +61,16 @@ public class VerdictPackCaller {
             PackItemContextFactory packItemContextFactory,
             PackCaller packCaller,
             PackFieldLabelStore packFieldLabelStore,
-            BrandPhraseRepository brandPhraseRepository,
-            PublishedItemFactQueries publishedItemFactQueries,
+            BrandTextTranslationRepository brandTextTranslationRepository,
+            PublicStepAndFileQueries publicStepAndFileQueries,
             CommitmentOpeningRepository commitmentOpeningRepository) {
-        this.brandPhraseRepository = brandPhraseRepository;
+        this.brandTextTranslationRepository = brandTextTranslationRepository;
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.packItemContextFactory = packItemContextFactory;
         this.packCaller = packCaller;
         this.packFieldLabelStore = packFieldLabelStore;
-        this.publishedItemFactQueries = publishedItemFactQueries;
+        this.publicStepAndFileQueries = publicStepAndFileQueries;
         this.commitmentOpeningRepository = commitmentOpeningRepository;
     }
 
@@ -90,8 +90,8 @@ public class VerdictPackCaller {
                                 List.of(new ItemStateRun.Span(item.index(), item.index()))))
                 .stream()
                 .flatMap(group -> group.packs().stream())
-                .map(one -> one.translatedBy(
-                        values -> databases.readOnly(item.brand(), () -> brandPhraseRepository.cached(values))))
+                .map(one -> one.translatedBy(values ->
+                        databases.readOnly(item.brand(), () -> brandTextTranslationRepository.cached(values))))
                 .toList();
         List<PackFinding> findings = items.stream()
                 .flatMap(one -> packCaller.verdictReasons(one).stream())
@@ -99,7 +99,7 @@ public class VerdictPackCaller {
                 .toList();
         List<PublishedItemFact> facts = databases.readOnly(
                 item.brand(),
-                () -> publishedItemFactQueries.of(packItemContextFactory.packs().own(), item.ref(), item.index()));
+                () -> publicStepAndFileQueries.of(packItemContextFactory.packs().own(), item.ref(), item.index()));
         return new ProvableVerdict(
                 verdict.with(new PackVerdictReasons(items, findings, facts)), answer.ground(), answer.checked());
     }
@@ -148,7 +148,7 @@ public class VerdictPackCaller {
     private List<LabelledValue> translated(OrganisationId brand, List<LabelledValue> rows, Texts reader) {
         BrandTranslations book = databases.readOnly(
                 brand,
-                () -> brandPhraseRepository.cached(rows.stream()
+                () -> brandTextTranslationRepository.cached(rows.stream()
                         .flatMap(row -> Stream.of(row.label(), row.value()))
                         .toList()));
         return rows.stream()
@@ -200,15 +200,15 @@ public class VerdictPackCaller {
     private Map<String, String> stepLabels(OrganisationId brand, BrandPacks packs, Verdict verdict, Language language) {
         List<String> documents = verdict.events().stream()
                 .filter(event -> event.act().equals("observe") && !event.doc().isEmpty())
-                .map(ItemEvent::doc)
+                .map(ItemJourneyStep::doc)
                 .toList();
         Map<String, String> all = new HashMap<>();
         if (!documents.isEmpty()) {
             databases
                     .readOnly(brand, () -> commitmentOpeningRepository.findAll(documents))
-                    .forEach(opening -> StepDocument.of(opening)
+                    .forEach(opening -> StepPackValuesDocument.of(opening)
                             .filter(document -> !packs.own().description().owns(document.step())
-                                    || PublishedItemFactQueries.showsStep(packs.own(), document.step()))
+                                    || PublicStepAndFileQueries.showsStep(packs.own(), document.step()))
                             .ifPresent(document -> all.put(
                                     opening.commitment(),
                                     packFieldLabelStore.ofStep(packs, document.step(), language))));

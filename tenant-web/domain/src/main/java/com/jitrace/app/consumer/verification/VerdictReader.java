@@ -23,7 +23,7 @@ class VerdictReader {
     private final CodeLookup codeLookup;
     private final ItemFactsReader factsReader;
     private final ProofDataReader proofReader;
-    private final CustomerRecallFinder customerRecallFinder;
+    private final SuppliedPartRecallFinder suppliedPartRecallFinder;
 
     @Inject
     VerdictReader(
@@ -32,8 +32,8 @@ class VerdictReader {
             CodeLookup codeLookup,
             ItemFactsReader factsReader,
             ProofDataReader proofReader,
-            CustomerRecallFinder customerRecallFinder) {
-        this.customerRecallFinder = customerRecallFinder;
+            SuppliedPartRecallFinder suppliedPartRecallFinder) {
+        this.suppliedPartRecallFinder = suppliedPartRecallFinder;
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.codeLookup = codeLookup;
@@ -61,7 +61,7 @@ class VerdictReader {
                                 || asked.gtin().get().equals(item.gtin().value()))
                         .map(item -> known(item, brandParty, progress, asked)));
         return known.map(found -> new ProvableVerdict(
-                customerRecallFinder.addTo(verdict(found, brand, asked.location())),
+                suppliedPartRecallFinder.addTo(verdict(found, brand, asked.location())),
                 found.ground(),
                 Optional.of(found.facts().checked(found.item()))));
     }

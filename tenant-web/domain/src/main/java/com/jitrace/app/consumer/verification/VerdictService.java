@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.consumer.scananalysis.CheckCountWorker;
-import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.tap.NfcTapService;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.Code;
@@ -46,7 +46,7 @@ public class VerdictService {
     }
 
     /** The verdict for a consumer. The check is counted for later verdicts. */
-    public Verdict check(Optional<String> gtin, String typed, CheckLocation location, PageVisit visit) {
+    public Verdict check(Optional<String> gtin, String typed, CheckLocation location, CheckVisitorData visit) {
         return counted(withTag(answer(gtin, typed, location, false), visit), location, visit)
                 .verdict();
     }
@@ -62,15 +62,16 @@ public class VerdictService {
     }
 
     /** A consumer's verdict with the input for a proof. */
-    public ProvableVerdict checkToProve(Optional<String> gtin, String typed, CheckLocation location, PageVisit visit) {
+    public ProvableVerdict checkToProve(
+            Optional<String> gtin, String typed, CheckLocation location, CheckVisitorData visit) {
         return counted(withTag(answer(gtin, typed, location, true), visit), location, visit);
     }
 
     /**
-     * Uses up the message that an NFC tag put into its link, and returns the receipt for {@link PageVisit#withTap}. It is "" for a code without a tag, and
+     * Uses up the message that an NFC tag put into its link, and returns the receipt for {@link CheckVisitorData#withTap}. It is "" for a code without a tag, and
      * when the tap cannot be stored; the verdict then asks for a tap.
      */
-    public String redeemTap(String typed, String data, String mac, PageVisit visit) {
+    public String redeemTap(String typed, String data, String mac, CheckVisitorData visit) {
         try {
             return Code.read(typed)
                     .flatMap(code -> nfcTapService.redeem(code, data, mac, visit))
@@ -82,7 +83,7 @@ public class VerdictService {
     }
 
     /** Adds what this visit knows of the item's NFC tag, if it has one. */
-    public ProvableVerdict withTag(ProvableVerdict answer, PageVisit visit) {
+    public ProvableVerdict withTag(ProvableVerdict answer, CheckVisitorData visit) {
         Verdict verdict = answer.verdict();
         try {
             return verdict.item()
@@ -96,7 +97,7 @@ public class VerdictService {
         }
     }
 
-    private ProvableVerdict counted(ProvableVerdict answer, CheckLocation location, PageVisit visit) {
+    private ProvableVerdict counted(ProvableVerdict answer, CheckLocation location, CheckVisitorData visit) {
         Verdict verdict = answer.verdict().seenIn(visit.browserSecret());
         answer.checked().ifPresent(item -> checkCountWorker.count(item, visit, location, verdict.isOpenedByOthers()));
         return new ProvableVerdict(verdict, answer.ground(), answer.checked());

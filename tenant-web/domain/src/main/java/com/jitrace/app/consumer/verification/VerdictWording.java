@@ -130,8 +130,8 @@ public final class VerdictWording {
     }
 
     /** What is said about the consumer's place and those of the item. */
-    public PlaceWording places() {
-        return new PlaceWording(verdict, text);
+    public PlaceComparisonWording places() {
+        return new PlaceComparisonWording(verdict, text);
     }
 
     public boolean isMeantForOtherRegion() {

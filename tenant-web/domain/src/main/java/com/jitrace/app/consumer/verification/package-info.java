@@ -20,7 +20,7 @@
  *   <tr><td>the caches of {@code goods.code} <td>keys and trees of batches <td>never
  *   <tr><td>{@code JourneyCache} <td>states and steps, in pages of 16,384 items <td>when a block moves the items, or
  *       after 15 minutes
- *   <tr><td>{@code RightsCache} <td>licences, authorisations <td>when a block changes them
+ *   <tr><td>{@code LicenceAndAuthorisationCache} <td>licences, authorisations <td>when a block changes them
  *   <tr><td>{@code CheckedItemCache} <td>which items were checked before <td>renewed from the log {@code first_check}
  *   <tr><td>{@code QueryCache} <td>the cursor, cities of steps, products, lots, recalls, shops, brands' texts, API
  *       keys, sums of goods <td>when one of the query's tables changes
@@ -28,7 +28,7 @@
  *       the next checkpoint
  *   <tr><td>{@code PageGzip} <td>the compressed style sheet <td>never
  *   <tr><td>{@code SubtreeRootCache} <td>inner hashes of the log <td>never
- *   <tr><td>{@code PanelRenderer} <td>the HTML of packs' panels, keyed by their values <td>never
+ *   <tr><td>{@code IndustryPackPanelRenderer} <td>the HTML of packs' panels, keyed by their values <td>never
  * </table>
  *
  * <p>{@code QueryCache} is filled only outside transactions. A node sees its own changes at once. For the others, a
@@ -39,7 +39,7 @@
  * <p>Cached recalls are tied to the read model's cursor. A node reads that again as soon as it has routed a block that
  * concerns the brand, so a recall appears when any web node has projected it.
  *
- * <p>{@code ControlDatabaseSnapshot} caches brands' domains and the legal pages for 10 seconds. A change applies at once on
+ * <p>{@code CachedControlDatabaseValue} caches brands' domains and the legal pages for 10 seconds. A change applies at once on
  * the web node that made it, and within that time on the others. If the control database fails, the last value is
  * kept, so that public pages can still say that a check is not possible.
  *

@@ -13,12 +13,15 @@ class IntegrationRouteNotifications {
     @Produces
     DomainEventListener notifier(NotificationCreator notificationCreator) {
         return new Notifier("route-notifications", notificationCreator)
-                .on(ExchangeFailedEvent.TYPE, ExchangeFailedEvent.class, IntegrationRouteNotifications::message);
+                .on(
+                        IntegrationRouteFailedEvent.TYPE,
+                        IntegrationRouteFailedEvent.class,
+                        IntegrationRouteNotifications::message);
     }
 
-    private static Notifier.Message message(ExchangeFailedEvent failed) {
+    private static Notifier.Message message(IntegrationRouteFailedEvent failed) {
         return new NotificationRecipients.Administrators()
-                .get(ExchangeFailedEvent.TYPE, failed.name(), "/console/routes.xhtml?id=" + failed.route())
+                .get(IntegrationRouteFailedEvent.TYPE, failed.name(), "/console/routes.xhtml?id=" + failed.route())
                 .onceAnHour(failed.route() + "/");
     }
 }

@@ -2,7 +2,7 @@ package com.jitrace.app.exchange.route;
 
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
-import com.jitrace.app.organisation.grantor.GrantorColumnQueries;
+import com.jitrace.app.organisation.grantor.AccessGrantorColumnQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import jakarta.enterprise.context.Dependent;
@@ -64,7 +64,7 @@ public class IntegrationRouteRepository {
     }
 
     void setGrantor(String id, AccessGrantor grantor) {
-        Sql.of("UPDATE route SET ? WHERE id = ?", GrantorColumnQueries.assignments(grantor), id)
+        Sql.of("UPDATE route SET ? WHERE id = ?", AccessGrantorColumnQueries.assignments(grantor), id)
                 .execute(session);
     }
 
@@ -151,7 +151,7 @@ public class IntegrationRouteRepository {
                 RouteTransportKind.valueOf(row.getString("place")),
                 IntegrationRouteJson.texts(row.getString("settings")),
                 row.getString("key_id"),
-                GrantorColumnQueries.read(row),
+                AccessGrantorColumnQueries.read(row),
                 row.getInt("every_minutes"),
                 new IntegrationRoute.RunState(
                         row.getBoolean("paused"),

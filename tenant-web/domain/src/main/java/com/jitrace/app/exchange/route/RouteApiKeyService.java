@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.UserActionChannel;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
-import com.jitrace.app.organisation.grantor.GrantorQueries;
+import com.jitrace.app.organisation.grantor.AccessGrantorValidityQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -22,7 +22,7 @@ import java.util.Set;
 public class RouteApiKeyService {
     private final ApiKeyService apiKeyService;
     private final ApiKeyAuthenticator apiKeyAuthenticator;
-    private final GrantorQueries grantorQueries;
+    private final AccessGrantorValidityQueries accessGrantorValidityQueries;
     private final CurrentUser user;
     private final Databases databases;
     private final IntegrationRouteRepository integrationRouteRepository;
@@ -31,13 +31,13 @@ public class RouteApiKeyService {
     RouteApiKeyService(
             ApiKeyService apiKeyService,
             ApiKeyAuthenticator apiKeyAuthenticator,
-            GrantorQueries grantorQueries,
+            AccessGrantorValidityQueries accessGrantorValidityQueries,
             CurrentUser user,
             Databases databases,
             IntegrationRouteRepository integrationRouteRepository) {
         this.apiKeyService = apiKeyService;
         this.apiKeyAuthenticator = apiKeyAuthenticator;
-        this.grantorQueries = grantorQueries;
+        this.accessGrantorValidityQueries = accessGrantorValidityQueries;
         this.user = user;
         this.databases = databases;
         this.integrationRouteRepository = integrationRouteRepository;
@@ -51,7 +51,7 @@ public class RouteApiKeyService {
                 .map(ApiKeyAuthenticator.KeyHolder::who)
                 .filter(one -> one.organisation().equals(organisation))
                 .orElseThrow(() -> new IntegrationRouteException("routes.key-ended"));
-        if (!grantorQueries.holds(route.grantor())) {
+        if (!accessGrantorValidityQueries.holds(route.grantor())) {
             throw new IntegrationRouteException("routes.access-ended");
         }
         if (!key.equals(route.key())) {
@@ -65,7 +65,7 @@ public class RouteApiKeyService {
     }
 
     AccessGrantor grantor() {
-        return grantorQueries.required(user.required());
+        return accessGrantorValidityQueries.required(user.required());
     }
 
     /** The signed-in person's keys that a route of this kind can have. */

@@ -153,7 +153,7 @@ class RouteFormValidator {
                 && !pair[0].isBlank()
                 && !pair[1].isBlank()
                 && (!field.id().equals("products")
-                        || !SkuProductContent.read(pair[1]).isEmpty());
+                        || !SkuBundleComponent.read(pair[1]).isEmpty());
     }
 
     private static boolean isDay(String typed) {

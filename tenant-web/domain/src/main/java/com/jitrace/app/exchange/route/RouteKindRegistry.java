@@ -4,7 +4,7 @@ import com.jitrace.app.exchange.route.IntegrationRouteField.Input;
 import com.jitrace.app.exchange.route.IntegrationRouteKind.Work;
 import com.jitrace.app.extension.ConnectorDescription;
 import com.jitrace.app.extension.InstalledConnectorRegistry;
-import com.jitrace.app.goods.movement.step.ImportableAct;
+import com.jitrace.app.goods.movement.step.ImportableMovementKind;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.spi.connector.FileConnector;
 import com.jitrace.spi.connector.HookConnector;
@@ -34,7 +34,7 @@ public class RouteKindRegistry {
                 "tables-in",
                 Work.TABLES_IN,
                 in,
-                IntegrationRouteField.choice("act", ImportableAct.allWritten()),
+                IntegrationRouteField.choice("act", ImportableMovementKind.allWritten()),
                 ON_FAULT,
                 IntegrationRouteField.optional("ignore", Input.LINE));
         addOwn(

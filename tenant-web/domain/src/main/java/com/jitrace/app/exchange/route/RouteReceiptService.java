@@ -83,7 +83,7 @@ public class RouteReceiptService {
 
     /** @param document its name, or "" when the route itself fails */
     public void report(IntegrationRoute route, String document, List<IntegrationRouteFault> faults) {
-        eventPublisher.publish(new ExchangeFailedEvent(
+        eventPublisher.publish(new IntegrationRouteFailedEvent(
                 unitOfWork.newId(),
                 route.id(),
                 route.name(),

@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.route;
 
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.feature.FeatureUsageProbe;
+import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.schema.DatabaseTable;
 import com.jitrace.app.organisation.schema.TableOwner;
 import jakarta.enterprise.context.Dependent;
@@ -20,7 +20,7 @@ class RouteTables implements TableOwner {
     }
 
     @Produces
-    static FeatureUse useOfRoute() {
-        return new FeatureUse(Feature.ROUTES, "SELECT 1 FROM route");
+    static FeatureUsageProbe useOfRoute() {
+        return new FeatureUsageProbe(OptionalBrandFeature.ROUTES, "SELECT 1 FROM route");
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.webhook;
 
 import com.jitrace.app.organisation.account.AccountService;
-import com.jitrace.app.organisation.grantor.GrantorQueries;
+import com.jitrace.app.organisation.grantor.AccessGrantorValidityQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Collections;
@@ -10,12 +10,12 @@ import java.util.Collections;
 @ApplicationScoped
 class WebhookAccessChecker {
     private final AccountService accountService;
-    private final GrantorQueries grantorQueries;
+    private final AccessGrantorValidityQueries accessGrantorValidityQueries;
 
     @Inject
-    WebhookAccessChecker(AccountService accountService, GrantorQueries grantorQueries) {
+    WebhookAccessChecker(AccountService accountService, AccessGrantorValidityQueries accessGrantorValidityQueries) {
         this.accountService = accountService;
-        this.grantorQueries = grantorQueries;
+        this.accessGrantorValidityQueries = accessGrantorValidityQueries;
     }
 
     boolean hold(Webhook webhook) {
@@ -23,6 +23,6 @@ class WebhookAccessChecker {
                         .standing(webhook.grantor().accountId())
                         .filter(state -> !Collections.disjoint(state.who().roles(), WebhookService.ROLES))
                         .isPresent()
-                && grantorQueries.holdsWithValidKey(webhook.grantor());
+                && accessGrantorValidityQueries.holdsWithValidKey(webhook.grantor());
     }
 }

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
-import com.jitrace.app.organisation.grantor.GrantorQueries;
+import com.jitrace.app.organisation.grantor.AccessGrantorValidityQueries;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -21,7 +21,7 @@ class WebhookUpdater {
     private final TeamService teamService;
     private final SecurityLog log;
     private final WebhookMessageQueue webhookMessageQueue;
-    private final GrantorQueries grantorQueries;
+    private final AccessGrantorValidityQueries accessGrantorValidityQueries;
     private final WebhookRepository webhookRepository;
 
     @Inject
@@ -30,13 +30,13 @@ class WebhookUpdater {
             TeamService teamService,
             SecurityLog log,
             WebhookMessageQueue webhookMessageQueue,
-            GrantorQueries grantorQueries,
+            AccessGrantorValidityQueries accessGrantorValidityQueries,
             WebhookRepository webhookRepository) {
         this.databases = databases;
         this.teamService = teamService;
         this.log = log;
         this.webhookMessageQueue = webhookMessageQueue;
-        this.grantorQueries = grantorQueries;
+        this.accessGrantorValidityQueries = accessGrantorValidityQueries;
         this.webhookRepository = webhookRepository;
     }
 
@@ -48,7 +48,7 @@ class WebhookUpdater {
     }
 
     AccessGrantor grantor(SignedInUser admin) {
-        return grantorQueries.required(admin);
+        return accessGrantorValidityQueries.required(admin);
     }
 
     /** Empty when the organisation has the most webhooks already. */

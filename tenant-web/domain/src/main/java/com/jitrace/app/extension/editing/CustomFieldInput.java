@@ -42,9 +42,9 @@ public record CustomFieldInput(
             List.of(FactType.TEXT, FactType.NUMBER, FactType.DAY, FactType.YES_NO, FactType.CHOICE, FactType.PRESENCE);
 
     public CustomFieldInput {
-        unit = PackFileIdGenerator.line(unit);
+        unit = RuleSetIdGenerator.line(unit);
         choices = choices.stream()
-                .map(PackFileIdGenerator::line)
+                .map(RuleSetIdGenerator::line)
                 .filter(choice -> !choice.isEmpty())
                 .distinct()
                 .toList();
@@ -60,7 +60,7 @@ public record CustomFieldInput(
         if (!id.matches("([a-z][a-z0-9-]{0,39})?")) {
             faults.add(FieldFault.of("id", "fields.id-bad"));
         }
-        LocalizedText words = PackFileIdGenerator.text(label, LocalizedText.EMPTY);
+        LocalizedText words = RuleSetIdGenerator.text(label, LocalizedText.EMPTY);
         if (words.isEmpty() || words.byLanguage().values().stream().anyMatch(one -> one.length() > labelMax)) {
             faults.add(FieldFault.of("label", "fields.label-bad", labelMax));
         }
@@ -87,8 +87,7 @@ public record CustomFieldInput(
                         .map(FieldDefinition::type)
                         .orElseGet(this::valueType),
                 type == FactType.PRESENCE,
-                PackFileIdGenerator.text(
-                        label, known.map(FieldDefinition::label).orElse(LocalizedText.EMPTY)),
+                RuleSetIdGenerator.text(label, known.map(FieldDefinition::label).orElse(LocalizedText.EMPTY)),
                 known.map(FieldDefinition::help).orElse(LocalizedText.EMPTY),
                 unit.isEmpty()
                         ? Optional.empty()

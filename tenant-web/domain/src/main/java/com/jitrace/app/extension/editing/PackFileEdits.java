@@ -50,7 +50,7 @@ public final class PackFileEdits {
     private PackFileEdits() {}
 
     static Edited field(PackFile file, CustomFieldInput input) {
-        String id = PackFileIdGenerator.id(
+        String id = RuleSetIdGenerator.id(
                 input.id(),
                 input.label(),
                 "field",
@@ -81,7 +81,7 @@ public final class PackFileEdits {
     }
 
     static Edited step(PackFile file, OwnStepInput input) {
-        String id = PackFileIdGenerator.id(
+        String id = RuleSetIdGenerator.id(
                 input.id(),
                 input.label(),
                 "step",
@@ -90,7 +90,7 @@ public final class PackFileEdits {
         Optional<StepDefinition> known = file.step(id);
         StepDefinition step = new StepDefinition(
                 id,
-                PackFileIdGenerator.text(
+                RuleSetIdGenerator.text(
                         input.label(), known.map(StepDefinition::label).orElse(LocalizedText.EMPTY)),
                 input.afterSale(),
                 input.endedBy(),
@@ -105,11 +105,11 @@ public final class PackFileEdits {
     }
 
     static Edited fileKind(PackFile file, FileKindInput input) {
-        String id = PackFileIdGenerator.id(
+        String id = RuleSetIdGenerator.id(
                 input.id(), input.label(), "file", one -> file.fileKind(one).isPresent());
         FileKind kind = new FileKind(
                 id,
-                PackFileIdGenerator.text(
+                RuleSetIdGenerator.text(
                         input.label(), file.fileKind(id).map(FileKind::label).orElse(LocalizedText.EMPTY)),
                 input.closed(),
                 input.certificate(),
@@ -120,7 +120,7 @@ public final class PackFileEdits {
 
     /** @param published whose ids stay taken, because they are the codes of refusals and findings */
     static Edited rule(PackFile file, PackFile published, RuleInput input) {
-        String id = PackFileIdGenerator.id(
+        String id = RuleSetIdGenerator.id(
                 input.id(),
                 input.text(),
                 "rule",
@@ -132,7 +132,7 @@ public final class PackFileEdits {
                 input.when(),
                 input.require(),
                 input.effect(),
-                PackFileIdGenerator.text(
+                RuleSetIdGenerator.text(
                         input.text(), known.map(RuleDefinition::text).orElse(LocalizedText.EMPTY)),
                 known.map(RuleDefinition::arguments).orElse(List.of()));
         return new Edited(file.withRules(put(file.rules(), rule, RuleDefinition::id)), id);

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads what a person types into a row or as a limit. What it cannot read stays as it is, and the check of the file names it. */
-public record RuleOperandReader(RuleWording wording) {
+public record RuleOperandReader(PackRuleWording wording) {
     private static final Pattern SEPARATOR = Pattern.compile("\\s*[,;，；、]\\s*");
 
     /** The label of another fact that it can be compared with, one value, or several with commas between them. */

@@ -6,7 +6,7 @@ import com.jitrace.app.sync.document.CommitmentFactory;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.NoteStatement;
+import com.jitrace.chain.entry.DocumentCommitmentStatement;
 import com.jitrace.chain.gateway.BatchOutcome;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.merkle.Hash;
@@ -53,7 +53,8 @@ class RuleSetAnchorRepository {
                 .with("version", version));
         return new Sent(
                 commitment,
-                outbox.add(who.organisation(), party, "rules", who, List.of(new NoteStatement(commitment))));
+                outbox.add(
+                        who.organisation(), party, "rules", who, List.of(new DocumentCommitmentStatement(commitment))));
     }
 
     boolean isRefused(long outboxId) {

@@ -1,6 +1,6 @@
 package com.jitrace.app.extension.editing;
 
-import com.jitrace.app.extension.PackReviewCursorRepository;
+import com.jitrace.app.extension.PackStepCursorRepository;
 import com.jitrace.app.extension.ruleset.RuleSetDraft;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -16,18 +16,18 @@ public class RuleSetAnchorTask implements ScheduledTask {
     private final Databases databases;
     private final RuleSetRepository ruleSets;
     private final RuleSetAnchorRepository ruleSetAnchorRepository;
-    private final PackReviewCursorRepository packReviewCursorRepository;
+    private final PackStepCursorRepository packStepCursorRepository;
 
     @Inject
     RuleSetAnchorTask(
             Databases databases,
             RuleSetRepository ruleSets,
             RuleSetAnchorRepository ruleSetAnchorRepository,
-            PackReviewCursorRepository packReviewCursorRepository) {
+            PackStepCursorRepository packStepCursorRepository) {
         this.databases = databases;
         this.ruleSets = ruleSets;
         this.ruleSetAnchorRepository = ruleSetAnchorRepository;
-        this.packReviewCursorRepository = packReviewCursorRepository;
+        this.packStepCursorRepository = packStepCursorRepository;
     }
 
     @Override
@@ -52,7 +52,7 @@ public class RuleSetAnchorTask implements ScheduledTask {
                 }
                 ruleSetAnchorRepository.leafIndex(version.getOutboxId()).ifPresent(leafIndex -> {
                     version.applyAfter(leafIndex);
-                    packReviewCursorRepository.follow(file, leafIndex);
+                    packStepCursorRepository.follow(file, leafIndex);
                 });
             });
             return true;

@@ -1,7 +1,7 @@
 package com.jitrace.app.extension.editing;
 
+import com.jitrace.app.extension.BrandOwnRulePack;
 import com.jitrace.app.extension.InstalledPackRegistry;
-import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.extension.ruleset.PublishedRuleSet;
 import com.jitrace.app.extension.ruleset.RuleSetDraft;
@@ -76,7 +76,7 @@ public class RuleSetDraftService {
                 draft.replace(changed.file());
             }
             return new SaveResult.Stored(
-                    List.of(OwnRules.PACK + "." + changed.id()), known ? 0 : 1, known ? 1 : 0, List.of());
+                    List.of(BrandOwnRulePack.PACK + "." + changed.id()), known ? 0 : 1, known ? 1 : 0, List.of());
         });
     }
 

@@ -1,7 +1,7 @@
 package com.jitrace.app.extension.ruleset;
 
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.feature.FeatureUsageProbe;
+import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.schema.DatabaseTable;
 import com.jitrace.app.organisation.schema.TableOwner;
 import jakarta.enterprise.context.Dependent;
@@ -18,7 +18,7 @@ class RuleSetTables implements TableOwner {
     }
 
     @Produces
-    static FeatureUse useOfRuleSet() {
-        return new FeatureUse(Feature.PACKS, "SELECT 1 FROM rule_set WHERE content <> ''");
+    static FeatureUsageProbe useOfRuleSet() {
+        return new FeatureUsageProbe(OptionalBrandFeature.PACKS, "SELECT 1 FROM rule_set WHERE content <> ''");
     }
 }

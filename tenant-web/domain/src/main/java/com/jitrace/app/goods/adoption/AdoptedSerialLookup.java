@@ -10,7 +10,7 @@ import com.jitrace.app.goods.serial.store.SerialCipher;
 import com.jitrace.app.goods.serial.store.SerialIndex;
 import com.jitrace.app.goods.serial.store.SerialTextReader;
 import com.jitrace.app.organisation.tenancy.QueryCache;
-import com.jitrace.app.sync.readmodel.BatchQueries;
+import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -41,7 +41,7 @@ public class AdoptedSerialLookup {
     private final SerialTextReader serialTextReader;
     private final QueryCache cache;
     private final SerialAdoptionRepository serialAdoptionRepository;
-    private final BatchQueries batchQueries;
+    private final BatchLotAndProductQueries batchLotAndProductQueries;
 
     @Inject
     AdoptedSerialLookup(
@@ -49,13 +49,13 @@ public class AdoptedSerialLookup {
             SerialTextReader serialTextReader,
             QueryCache cache,
             SerialAdoptionRepository serialAdoptionRepository,
-            BatchQueries batchQueries) {
+            BatchLotAndProductQueries batchLotAndProductQueries) {
 
         this.index = index;
         this.serialTextReader = serialTextReader;
         this.cache = cache;
         this.serialAdoptionRepository = serialAdoptionRepository;
-        this.batchQueries = batchQueries;
+        this.batchLotAndProductQueries = batchLotAndProductQueries;
     }
 
     public Optional<SerialOpening> open(IssuedItem item) {
@@ -83,6 +83,6 @@ public class AdoptedSerialLookup {
         return cache.get(
                 CertifiedLot.LEAF,
                 List.of(adoption.anchor()),
-                () -> batchQueries.findLot(adoption.anchor()).map(CertifiedLot::leafIndex));
+                () -> batchLotAndProductQueries.findLot(adoption.anchor()).map(CertifiedLot::leafIndex));
     }
 }

@@ -37,7 +37,7 @@ class SerialAdoptionRights {
     private final ProductCatalogue productCatalogue;
     private final ReadModelQueries readModelQueries;
     private final AccountService accountService;
-    private final SerialPermitRepository serialPermitRepository;
+    private final SerialAdoptionPermitRepository serialAdoptionPermitRepository;
     private final SerialAdoptionRepository serialAdoptionRepository;
 
     @Inject
@@ -47,14 +47,14 @@ class SerialAdoptionRights {
             ProductCatalogue productCatalogue,
             ReadModelQueries readModelQueries,
             AccountService accountService,
-            SerialPermitRepository serialPermitRepository,
+            SerialAdoptionPermitRepository serialAdoptionPermitRepository,
             SerialAdoptionRepository serialAdoptionRepository) {
         this.unitOfWork = unitOfWork;
         this.organisationDirectory = organisationDirectory;
         this.productCatalogue = productCatalogue;
         this.readModelQueries = readModelQueries;
         this.accountService = accountService;
-        this.serialPermitRepository = serialPermitRepository;
+        this.serialAdoptionPermitRepository = serialAdoptionPermitRepository;
         this.serialAdoptionRepository = serialAdoptionRepository;
     }
 
@@ -69,8 +69,8 @@ class SerialAdoptionRights {
 
     private Optional<Right> of(Party party, Product product) {
         SignedInUser who = unitOfWork.user();
-        Optional<SerialPermit> permit =
-                unitOfWork.readDatabaseOf(party.tenant(), () -> serialPermitRepository.find(product.gtin()));
+        Optional<SerialAdoptionPermit> permit =
+                unitOfWork.readDatabaseOf(party.tenant(), () -> serialAdoptionPermitRepository.find(product.gtin()));
         boolean random = permit.filter(one -> !one.guessable()).isPresent();
         if (party.tenant().equals(who.organisation())) {
             return Optional.of(new Right(product, who, "", random || who.has(Role.BRAND_ADMIN)))
@@ -92,9 +92,9 @@ class SerialAdoptionRights {
             throw new AdoptionRefusedException(
                     0, SerialAdoptionService.NOT_RANDOM, right.product().name());
         } else if (!right.partner().isEmpty()) {
-            long left = serialPermitRepository
+            long left = serialAdoptionPermitRepository
                             .find(gtin)
-                            .map(SerialPermit::partnerSerialsMax)
+                            .map(SerialAdoptionPermit::partnerSerialsMax)
                             .orElse(0L)
                     - serialAdoptionRepository.countOfPartners(gtin);
             if (count > left) {

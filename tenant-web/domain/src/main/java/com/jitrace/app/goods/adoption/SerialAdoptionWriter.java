@@ -18,7 +18,7 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.readmodel.RightsQueries;
+import com.jitrace.app.sync.readmodel.LicenceAndAuthorisationQueries;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.LotStatement;
 import com.jitrace.chain.merkle.Hash;
@@ -46,7 +46,7 @@ class SerialAdoptionWriter {
     private final SerialAdoptionRepository serialAdoptionRepository;
     private final SerialIndexRepository serialIndexRepository;
     private final CodeBatchRepository codeBatchRepository;
-    private final RightsQueries rightsQueries;
+    private final LicenceAndAuthorisationQueries licenceAndAuthorisationQueries;
 
     @Inject
     SerialAdoptionWriter(
@@ -59,7 +59,7 @@ class SerialAdoptionWriter {
             SerialAdoptionRepository serialAdoptionRepository,
             SerialIndexRepository serialIndexRepository,
             CodeBatchRepository codeBatchRepository,
-            RightsQueries rightsQueries) {
+            LicenceAndAuthorisationQueries licenceAndAuthorisationQueries) {
         this.unitOfWork = unitOfWork;
         this.batchRefGenerator = batchRefGenerator;
         this.serialTextReader = serialTextReader;
@@ -69,7 +69,7 @@ class SerialAdoptionWriter {
         this.serialAdoptionRepository = serialAdoptionRepository;
         this.serialIndexRepository = serialIndexRepository;
         this.codeBatchRepository = codeBatchRepository;
-        this.rightsQueries = rightsQueries;
+        this.licenceAndAuthorisationQueries = licenceAndAuthorisationQueries;
     }
 
     /** Creates it the first time; call it outside transactions. */
@@ -136,7 +136,7 @@ class SerialAdoptionWriter {
     /** The anchor goes first and by itself, because only the issue may have to wait for the brand's own key. Returns the issue's submission. */
     long send(SignedInUser issuer, SerialAdoption adoption, List<Hash> blockRoots, CommitmentTree codes) {
         CommitmentTree serials = CommitmentTree.of(adoption.count(), blockRoots);
-        String brandParty = rightsQueries
+        String brandParty = licenceAndAuthorisationQueries
                 .findLicence(
                         codeBatchRepository.find(adoption.ref()).orElseThrow().licenceId())
                 .orElseThrow()

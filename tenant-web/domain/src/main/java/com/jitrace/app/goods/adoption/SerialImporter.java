@@ -13,7 +13,7 @@ import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.CellValueKind;
-import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.ImportTableLimits;
@@ -41,7 +41,11 @@ public class SerialImporter implements Importer {
 
     static final String SERIAL = "serial";
     static final ImportField SERIAL_FIELD = ImportField.of(
-                    SERIAL, ColumnHeader.SERIAL, ColumnHeader.CODE, ColumnHeader.OTHER_CODE, ColumnHeader.LINK)
+                    SERIAL,
+                    ColumnHeaderDictionary.SERIAL,
+                    ColumnHeaderDictionary.CODE,
+                    ColumnHeaderDictionary.OTHER_CODE,
+                    ColumnHeaderDictionary.LINK)
             .holding(CellValueKind.NEW_IDENTIFIER)
             .required();
 
@@ -49,7 +53,8 @@ public class SerialImporter implements Importer {
     private static final String WITH_GTIN = "withGtin";
     private static final String RANDOM = "random";
     private static final int PRODUCTS_MAX = 500;
-    private static final List<ImportField> FIELDS = List.of(SERIAL_FIELD, ImportField.of(GTIN, ColumnHeader.GTIN));
+    private static final List<ImportField> FIELDS =
+            List.of(SERIAL_FIELD, ImportField.of(GTIN, ColumnHeaderDictionary.GTIN));
 
     private final UnitOfWork unitOfWork;
     private final SerialAdoptionService serialAdoptionService;

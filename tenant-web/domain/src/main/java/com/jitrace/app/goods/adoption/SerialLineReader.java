@@ -3,7 +3,7 @@ package com.jitrace.app.goods.adoption;
 import com.jitrace.app.table.CellValueKind;
 import com.jitrace.app.table.DamagedIdentifierDetector;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.IdentifierCells;
+import com.jitrace.app.table.IdentifierCellCleaner;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.NonDataRowDetector;
 import com.jitrace.app.table.TextEncoding;
@@ -81,7 +81,7 @@ final class SerialLineReader {
         String text = line.toString().strip();
         if (COLUMNS.matcher(text).find()) {
             throw new AdoptionRefusedException(number, "serials.one-column");
-        } else if (NonDataRowDetector.isTotal(text) || (!asWritten && IdentifierCells.isPlaceholder(text))) {
+        } else if (NonDataRowDetector.isTotal(text) || (!asWritten && IdentifierCellCleaner.isPlaceholder(text))) {
             throw new AdoptionRefusedException(number, "serials.no-serial", text);
         } else if (!begun && SerialImporter.SERIAL_FIELD.isCalled(text)) {
             header = text;
@@ -106,8 +106,8 @@ final class SerialLineReader {
 
     private void endSample() {
         UnaryOperator<String> reader = asWritten
-                ? IdentifierCells.readerAsWritten(sample.values().stream())
-                : IdentifierCells.reader(sample.values().stream(), CellValueKind.NEW_IDENTIFIER);
+                ? IdentifierCellCleaner.readerAsWritten(sample.values().stream())
+                : IdentifierCellCleaner.reader(sample.values().stream(), CellValueKind.NEW_IDENTIFIER);
         DamagedIdentifierDetector doubts = new DamagedIdentifierDetector(
                 CellValueKind.NEW_IDENTIFIER, () -> sample.values().stream().map(reader));
         ObjIntConsumer<String> judging = (text, at) -> {

@@ -65,7 +65,7 @@ public class SerialUploadService {
         }
     }
 
-    /** What a broken connection leaves behind is given up by {@link FailedAdoptionListener}. */
+    /** What a broken connection leaves behind is given up by {@link FailedSerialAdoptionListener}. */
     private SaveResult upload(SerialList list, SerialAdoption adoption, boolean asWritten, InputStream file)
             throws IOException {
         SerialCipher secret = serialAdoptionWriter.secret(list.right.brand());

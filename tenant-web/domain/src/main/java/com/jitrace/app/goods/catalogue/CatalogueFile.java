@@ -3,7 +3,7 @@ package com.jitrace.app.goods.catalogue;
 import com.jitrace.app.extension.PackFieldSet;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportRowChange;
-import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.ImportTableLimits;
@@ -27,11 +27,15 @@ final class CatalogueFile {
     static final int ROWS_MAX = 1_000;
     private static final int COLUMNS_MAX = 200;
     private static final List<ImportField> FIELDS = List.of(
-            ImportField.of("gtin", ColumnHeader.GTIN).required(),
-            ImportField.of("name", ColumnHeader.NAME, ColumnHeader.PRODUCT_NAME, ColumnHeader.ARTICLE_NAME)
+            ImportField.of("gtin", ColumnHeaderDictionary.GTIN).required(),
+            ImportField.of(
+                            "name",
+                            ColumnHeaderDictionary.NAME,
+                            ColumnHeaderDictionary.PRODUCT_NAME,
+                            ColumnHeaderDictionary.ARTICLE_NAME)
                     .exportedAs("fact.product")
                     .required(),
-            ImportField.of("description", ColumnHeader.DESCRIPTION));
+            ImportField.of("description", ColumnHeaderDictionary.DESCRIPTION));
     private static final Pattern ATTRIBUTE = Pattern.compile("[a-z][a-z0-9-]*\\.[a-z][a-z0-9-]*");
     private static final ImportTableLimits KIND = new ImportTableLimits(
             BYTES_MAX,

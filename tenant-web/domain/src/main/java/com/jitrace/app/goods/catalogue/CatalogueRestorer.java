@@ -3,7 +3,7 @@ package com.jitrace.app.goods.catalogue;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.document.DocumentRepository;
+import com.jitrace.app.sync.document.ChainReferencedDocumentRepository;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -21,7 +21,7 @@ public class CatalogueRestorer {
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
     private final Keyring keyring;
-    private final DocumentRepository documentRepository;
+    private final ChainReferencedDocumentRepository chainReferencedDocumentRepository;
     private final Outbox outbox;
     private final Clock clock;
     private final ProductRepository productRepository;
@@ -32,7 +32,7 @@ public class CatalogueRestorer {
             Databases databases,
             ReadModelQueries readModelQueries,
             Keyring keyring,
-            DocumentRepository documentRepository,
+            ChainReferencedDocumentRepository chainReferencedDocumentRepository,
             Outbox outbox,
             Clock clock,
             ProductRepository productRepository,
@@ -40,7 +40,7 @@ public class CatalogueRestorer {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.keyring = keyring;
-        this.documentRepository = documentRepository;
+        this.chainReferencedDocumentRepository = chainReferencedDocumentRepository;
         this.outbox = outbox;
         this.clock = clock;
         this.productRepository = productRepository;
@@ -69,7 +69,7 @@ public class CatalogueRestorer {
         Product product = new Product(id, gtin, clock.millis());
         product.describe(ProductData.of("GTIN " + gtin, "", Map.of()), clock.millis());
         productRepository.insert(product);
-        documentRepository.storeDocument(product.sheet().json());
+        chainReferencedDocumentRepository.storeDocument(product.sheet().json());
         return product;
     }
 

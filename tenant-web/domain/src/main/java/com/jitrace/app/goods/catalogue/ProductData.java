@@ -32,7 +32,7 @@ public record ProductData(
         List<String> pictures,
         List<String> signs,
         List<Vendor> vendors,
-        List<BrandLink> links,
+        List<ProductWebLink> links,
         List<ProductMediaLink> media,
         Map<String, ProductTexts> translations) {
     public static final int NAME_CHARACTERS_MAX = 200;
@@ -153,7 +153,7 @@ public record ProductData(
             List<String> pictures,
             List<String> signs,
             List<Vendor> vendors,
-            List<BrandLink> links) {
+            List<ProductWebLink> links) {
         this(name, description, attributes, pictures, signs, vendors, links, List.of(), Map.of());
     }
 
@@ -224,7 +224,7 @@ public record ProductData(
                 .with("attributes", values)
                 .with("description", description)
                 .with("name", name);
-        json = with(json, "links", links, BrandLink::json);
+        json = with(json, "links", links, ProductWebLink::json);
         json = with(json, "media", media, ProductMediaLink::json);
         json = with(json, "pictures", pictures, Json.Text::new);
         json = with(json, "signs", signs, Json.Text::new);
@@ -254,7 +254,7 @@ public record ProductData(
                 list(json, "pictures", value -> ((Json.Text) value).value()),
                 list(json, "signs", value -> ((Json.Text) value).value()),
                 list(json, "vendors", value -> Vendor.parse((CanonicalJson) value)),
-                list(json, "links", value -> BrandLink.parse((CanonicalJson) value)),
+                list(json, "links", value -> ProductWebLink.parse((CanonicalJson) value)),
                 list(json, "media", value -> ProductMediaLink.parse((CanonicalJson) value)),
                 list(json, "translations", CanonicalJson.class::cast).stream()
                         .collect(Collectors.toMap(one -> one.text("language"), ProductTexts::parse)));

@@ -148,9 +148,9 @@ public record ProductForm(
         }
     }
 
-    private static List<com.jitrace.app.goods.catalogue.BrandLink> read(Link link) {
+    private static List<com.jitrace.app.goods.catalogue.ProductWebLink> read(Link link) {
         try {
-            return List.of(new com.jitrace.app.goods.catalogue.BrandLink(
+            return List.of(new com.jitrace.app.goods.catalogue.ProductWebLink(
                     link.type().strip(),
                     link.language().strip(),
                     link.title().strip(),

@@ -31,7 +31,7 @@ public record ProductMediaLink(String sha256, String mediaType, long bytes, Stri
             throw new IllegalArgumentException(
                     "a file's title has 1 to " + TITLE_CHARACTERS_MAX + " characters: " + title);
         }
-        if (!BrandLink.LANGUAGE.matcher(language).matches()) {
+        if (!ProductWebLink.LANGUAGE.matcher(language).matches()) {
             throw new IllegalArgumentException("a file's language is a code like en or zh-CN: " + language);
         }
     }

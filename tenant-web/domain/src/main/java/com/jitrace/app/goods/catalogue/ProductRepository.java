@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.extension.PackDescription;
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.feature.FeatureUsageProbe;
+import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
@@ -127,8 +127,8 @@ public class ProductRepository {
     }
 
     @Produces
-    static FeatureUse useOfProduct() {
-        return new FeatureUse(Feature.PRODUCTS, "SELECT 1 FROM product");
+    static FeatureUsageProbe useOfProduct() {
+        return new FeatureUsageProbe(OptionalBrandFeature.PRODUCTS, "SELECT 1 FROM product");
     }
 
     /** Also of withdrawn products. */

@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportRun;
-import com.jitrace.app.organisation.suspension.Suspension;
+import com.jitrace.app.organisation.suspension.BrandSuspension;
 import com.jitrace.app.organisation.suspension.SuspensionQueries;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -49,7 +49,7 @@ public class ProductService {
         }
     }
 
-    private static final Faulty SUSPENDED = new Faulty(List.of(FieldFault.of("gtin", Suspension.REFUSAL)));
+    private static final Faulty SUSPENDED = new Faulty(List.of(FieldFault.of("gtin", BrandSuspension.REFUSAL)));
 
     private final UnitOfWork unitOfWork;
     private final ProductVersionWriter productVersionWriter;

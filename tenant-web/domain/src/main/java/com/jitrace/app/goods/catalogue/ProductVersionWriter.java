@@ -3,8 +3,8 @@ package com.jitrace.app.goods.catalogue;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.sync.document.ChainReferencedDocumentRepository;
 import com.jitrace.app.sync.document.CommitmentFactory;
-import com.jitrace.app.sync.document.DocumentRepository;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Statement;
@@ -22,7 +22,7 @@ class ProductVersionWriter {
 
     private final Clock clock;
     private final CommitmentFactory commitmentFactory;
-    private final DocumentRepository documentRepository;
+    private final ChainReferencedDocumentRepository chainReferencedDocumentRepository;
     private final Outbox outbox;
     private final Keyring keyring;
     private final Databases databases;
@@ -33,7 +33,7 @@ class ProductVersionWriter {
     ProductVersionWriter(
             Clock clock,
             CommitmentFactory commitmentFactory,
-            DocumentRepository documentRepository,
+            ChainReferencedDocumentRepository chainReferencedDocumentRepository,
             Outbox outbox,
             Keyring keyring,
             Databases databases,
@@ -43,7 +43,7 @@ class ProductVersionWriter {
         this.keyring = keyring;
         this.clock = clock;
         this.commitmentFactory = commitmentFactory;
-        this.documentRepository = documentRepository;
+        this.chainReferencedDocumentRepository = chainReferencedDocumentRepository;
         this.outbox = outbox;
         this.productRepository = productRepository;
         this.productVersionRepository = productVersionRepository;
@@ -64,7 +64,7 @@ class ProductVersionWriter {
             return added;
         });
         product.describe(sheet, clock.millis());
-        documentRepository.storeDocument(sheet.json());
+        chainReferencedDocumentRepository.storeDocument(sheet.json());
         return Optional.of(new Change(product, statement(product, gtin, known.isEmpty())));
     }
 

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.outbound.OutboundPolicy;
-import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.MappedTable.FieldRow;
@@ -22,9 +22,9 @@ final class ShopCatalogueColumns {
     static final String UNIT = "measure";
     static final String PICTURES = "pictures";
     static final List<ImportField> FIELDS = Stream.of(
-                    ImportField.of(SKU, ColumnHeader.SKU, ColumnHeader.ARTICLE_NUMBER),
-                    ImportField.of(UNIT, ColumnHeader.MEASURE),
-                    ImportField.of(PICTURES, ColumnHeader.PICTURES))
+                    ImportField.of(SKU, ColumnHeaderDictionary.SKU, ColumnHeaderDictionary.ARTICLE_NUMBER),
+                    ImportField.of(UNIT, ColumnHeaderDictionary.MEASURE),
+                    ImportField.of(PICTURES, ColumnHeaderDictionary.PICTURES))
             .map(field -> field.firstWith(cell -> !cell.isEmpty()).brokenBy(cell -> false))
             .toList();
 

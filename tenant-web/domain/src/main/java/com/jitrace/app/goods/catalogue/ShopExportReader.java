@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.catalogue;
 
-import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.UnreadableTableException;
@@ -111,7 +111,7 @@ final class ShopExportReader {
         } else if (table.hasValues(export.barcode)) {
             return Optional.of(export.catalogue());
         } else if (IntStream.range(0, table.header().size())
-                .noneMatch(column -> ColumnHeader.GTIN.test(table.name(column)) && table.hasValues(column))) {
+                .noneMatch(column -> ColumnHeaderDictionary.GTIN.test(table.name(column)) && table.hasValues(column))) {
             throw new UnreadableTableException("table.shop-no-barcodes", table.name(export.barcode));
         }
         return Optional.empty();

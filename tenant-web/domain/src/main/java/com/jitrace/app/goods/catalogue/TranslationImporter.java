@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.catalogue;
 
-import com.jitrace.app.goods.translation.BrandPhraseRepository;
+import com.jitrace.app.goods.translation.BrandTextTranslationRepository;
 import com.jitrace.app.goods.translation.TranslatedBrandText;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTable;
@@ -40,13 +40,13 @@ public class TranslationImporter implements Importer {
     static final int ROWS_MAX = 5_000;
 
     private static final List<ImportField> FIELDS = List.of(
-            ImportField.of("language", ColumnHeader.LANGUAGE).required(),
-            ImportField.of("gtin", ColumnHeader.GTIN),
-            ImportField.of("name", ColumnHeader.NAME, ColumnHeader.PRODUCT_NAME),
-            ImportField.of("description", ColumnHeader.DESCRIPTION),
-            ImportField.of("signs", ColumnHeader.SIGNS),
-            ImportField.of("original", ColumnHeader.ORIGINAL),
-            ImportField.of("translation", ColumnHeader.TRANSLATION));
+            ImportField.of("language", ColumnHeaderDictionary.LANGUAGE).required(),
+            ImportField.of("gtin", ColumnHeaderDictionary.GTIN),
+            ImportField.of("name", ColumnHeaderDictionary.NAME, ColumnHeaderDictionary.PRODUCT_NAME),
+            ImportField.of("description", ColumnHeaderDictionary.DESCRIPTION),
+            ImportField.of("signs", ColumnHeaderDictionary.SIGNS),
+            ImportField.of("original", ColumnHeaderDictionary.ORIGINAL),
+            ImportField.of("translation", ColumnHeaderDictionary.TRANSLATION));
 
     /** What the rows make of the stored data. */
     private record Draft(
@@ -56,7 +56,7 @@ public class TranslationImporter implements Importer {
     private final ProductVersionWriter productVersionWriter;
     private final OrganisationDirectory organisationDirectory;
     private final ProductRepository productRepository;
-    private final BrandPhraseRepository brandPhraseRepository;
+    private final BrandTextTranslationRepository brandTextTranslationRepository;
 
     @Inject
     TranslationImporter(
@@ -64,12 +64,12 @@ public class TranslationImporter implements Importer {
             ProductVersionWriter productVersionWriter,
             OrganisationDirectory organisationDirectory,
             ProductRepository productRepository,
-            BrandPhraseRepository brandPhraseRepository) {
+            BrandTextTranslationRepository brandTextTranslationRepository) {
         this.unitOfWork = unitOfWork;
         this.productVersionWriter = productVersionWriter;
         this.organisationDirectory = organisationDirectory;
         this.productRepository = productRepository;
-        this.brandPhraseRepository = brandPhraseRepository;
+        this.brandTextTranslationRepository = brandTextTranslationRepository;
     }
 
     @Override
@@ -111,7 +111,7 @@ public class TranslationImporter implements Importer {
         if (!check.isGood()) {
             return new SaveResult.NotStored(check.faults());
         }
-        brandPhraseRepository.store(draft.phrases());
+        brandTextTranslationRepository.store(draft.phrases());
         List<ProductVersionWriter.Change> changes = new ArrayList<>();
         draft.sheets()
                 .forEach((gtin, sheet) -> productVersionWriter.next(gtin, sheet).ifPresent(changes::add));
@@ -125,7 +125,7 @@ public class TranslationImporter implements Importer {
     private Draft draft(ImportFileCheck check) {
         Draft draft = new Draft(new LinkedHashMap<>(), new ArrayList<>(), new HashMap<>());
         List<FieldRow> rows = check.wholeRows();
-        BrandTranslations stored = brandPhraseRepository.read(
+        BrandTranslations stored = brandTextTranslationRepository.read(
                 rows.stream().map(row -> row.text("original")).toList());
         for (FieldRow row : rows) {
             Optional<Language> language = Language.ofTagOrName(row.text("language"));

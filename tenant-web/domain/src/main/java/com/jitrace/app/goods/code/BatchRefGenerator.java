@@ -2,7 +2,7 @@ package com.jitrace.app.goods.code;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.sync.chainstatus.ChainAvailability;
-import com.jitrace.app.sync.projection.BatchOwnerRepository;
+import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.random.RandomGenerator;
@@ -10,18 +10,18 @@ import java.util.random.RandomGenerator;
 /** Chooses the references of new batches of codes. */
 @ApplicationScoped
 public class BatchRefGenerator {
-    private final BatchOwnerRepository batchOwnerRepository;
+    private final CodeBatchIssuerRepository codeBatchIssuerRepository;
     private final CurrentUser user;
     private final ChainAvailability chainAvailability;
     private final RandomGenerator random;
 
     @Inject
     BatchRefGenerator(
-            BatchOwnerRepository batchOwnerRepository,
+            CodeBatchIssuerRepository codeBatchIssuerRepository,
             CurrentUser user,
             ChainAvailability chainAvailability,
             RandomGenerator random) {
-        this.batchOwnerRepository = batchOwnerRepository;
+        this.codeBatchIssuerRepository = codeBatchIssuerRepository;
         this.user = user;
         this.chainAvailability = chainAvailability;
         this.random = random;
@@ -36,7 +36,7 @@ public class BatchRefGenerator {
             chainAvailability.mustBeOpen();
         }
         String ref = newRef();
-        while (batchOwnerRepository.owner(ref).isPresent()) {
+        while (codeBatchIssuerRepository.owner(ref).isPresent()) {
             ref = newRef();
         }
         return ref;

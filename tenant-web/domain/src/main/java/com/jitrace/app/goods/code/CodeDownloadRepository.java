@@ -49,7 +49,7 @@ public class CodeDownloadRepository implements RestoredLinkOwner {
                 .list();
     }
 
-    void addRead(long day, String reader, CodeRevealService.CodePurpose purpose, String ref, long count) {
+    void addRead(long day, String reader, ItemCodeAccessService.CodePurpose purpose, String ref, long count) {
         Sql.of(
                         "INSERT INTO code_read (day_start, reader, purpose, ref, codes) VALUES (?) ON DUPLICATE KEY UPDATE codes = codes + ?",
                         List.of(day, reader, purpose.name(), ref, count),
@@ -57,7 +57,7 @@ public class CodeDownloadRepository implements RestoredLinkOwner {
                 .execute(session);
     }
 
-    long codesRead(long day, String reader, CodeRevealService.CodePurpose purpose, String ref) {
+    long codesRead(long day, String reader, ItemCodeAccessService.CodePurpose purpose, String ref) {
         return Sql.of(
                         "SELECT codes FROM code_read WHERE day_start = ? AND reader = ? AND purpose = ? AND ref = ?",
                         day,

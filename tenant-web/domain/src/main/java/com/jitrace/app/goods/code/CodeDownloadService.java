@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
-import com.jitrace.app.organisation.grantor.GrantorQueries;
+import com.jitrace.app.organisation.grantor.AccessGrantorValidityQueries;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.JobRepository;
 import com.jitrace.app.organisation.job.JobService;
@@ -62,7 +62,7 @@ public class CodeDownloadService {
     private final UnitOfWork unitOfWork;
     private final SecurityLog log;
     private final JobService jobService;
-    private final GrantorQueries grantorQueries;
+    private final AccessGrantorValidityQueries accessGrantorValidityQueries;
     private final RandomGenerator random;
     private final CodeDownloadRepository codeDownloadRepository;
     private final JobRepository jobRepository;
@@ -72,11 +72,11 @@ public class CodeDownloadService {
             UnitOfWork unitOfWork,
             SecurityLog log,
             JobService jobService,
-            GrantorQueries grantorQueries,
+            AccessGrantorValidityQueries accessGrantorValidityQueries,
             RandomGenerator random,
             CodeDownloadRepository codeDownloadRepository,
             JobRepository jobRepository) {
-        this.grantorQueries = grantorQueries;
+        this.accessGrantorValidityQueries = accessGrantorValidityQueries;
         this.unitOfWork = unitOfWork;
         this.log = log;
         this.jobService = jobService;
@@ -98,7 +98,7 @@ public class CodeDownloadService {
             return new NoExport();
         }
         SignedInUser who = unitOfWork.user();
-        AccessGrantor maker = grantorQueries.ofLink(who);
+        AccessGrantor maker = accessGrantorValidityQueries.ofLink(who);
         byte[] secret = new byte[TOKEN_BYTES];
         random.nextBytes(secret);
         String token = Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
@@ -120,7 +120,7 @@ public class CodeDownloadService {
         String hash = hash(token);
         Optional<String> job = unitOfWork
                 .inDatabaseOf(who.organisation(), () -> codeDownloadRepository.findCodeLink(hash))
-                .filter(link -> grantorQueries.holdsLink(link.maker(), LINK_MAKERS))
+                .filter(link -> accessGrantorValidityQueries.holdsLink(link.maker(), LINK_MAKERS))
                 .map(CodeDownloadLink::jobId);
         Optional<JobService.Readable> file = job.flatMap(this::fileOf);
         return file.filter(readable -> unitOfWork.inDatabaseOf(who.organisation(), () -> {

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.code;
 
-import com.jitrace.app.goods.code.CodeRevealService.CodePurpose;
+import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
 import com.jitrace.app.goods.context.ProductLabelTextReader;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
@@ -38,7 +38,7 @@ public class CodeExportJob implements JobHandler {
     private static final int ITEMS_PER_LOOK = 256;
 
     private final Databases databases;
-    private final CodeRevealService codeRevealService;
+    private final ItemCodeAccessService itemCodeAccessService;
     private final LabelAddressFinder labelAddressFinder;
     private final ProductLabelTextReader productLabelTextReader;
     private final CodeBatchRepository codeBatchRepository;
@@ -46,13 +46,13 @@ public class CodeExportJob implements JobHandler {
     @Inject
     CodeExportJob(
             Databases databases,
-            CodeRevealService codeRevealService,
+            ItemCodeAccessService itemCodeAccessService,
             LabelAddressFinder labelAddressFinder,
             ProductLabelTextReader productLabelTextReader,
             CodeBatchRepository codeBatchRepository) {
         this.productLabelTextReader = productLabelTextReader;
         this.databases = databases;
-        this.codeRevealService = codeRevealService;
+        this.itemCodeAccessService = itemCodeAccessService;
         this.labelAddressFinder = labelAddressFinder;
         this.codeBatchRepository = codeBatchRepository;
     }
@@ -122,7 +122,7 @@ public class CodeExportJob implements JobHandler {
         return databases
                 .inTransaction(
                         run.organisation(),
-                        () -> codeRevealService.openOwn(run.organisation(), CodePurpose.APPROVED_FILE, ref, count))
+                        () -> itemCodeAccessService.openOwn(run.organisation(), CodePurpose.APPROVED_FILE, ref, count))
                 .everything();
     }
 
@@ -198,8 +198,8 @@ public class CodeExportJob implements JobHandler {
 
     /** The serials of an adopted batch, one in each line, in the order of its items. */
     public void writeSerials(JobRun run, String ref, OutputStream out, Runnable alive) throws IOException {
-        int count = codeRevealService.findBatch(ref).orElseThrow().batchCount();
-        CodeRevealService.RevealedCodes codes = codeRevealService
+        int count = itemCodeAccessService.findBatch(ref).orElseThrow().batchCount();
+        ItemCodeAccessService.RevealedCodes codes = itemCodeAccessService
                 .open(run.organisation(), CodePurpose.APPROVED_FILE, ref, count)
                 .orElseThrow();
         for (int from = 0; from < count; from += SERIALS_AT_ONCE_MAX) {

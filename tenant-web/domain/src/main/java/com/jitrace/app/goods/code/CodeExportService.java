@@ -5,8 +5,8 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalHandler;
-import com.jitrace.app.organisation.approval.ApprovalQuestion;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
+import com.jitrace.app.organisation.approval.ApprovalRequestContent;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.JobService;
@@ -98,7 +98,7 @@ public class CodeExportService implements ApprovalHandler {
                 return new NotAsked("export.too-many-labels", String.format("%,d", CodeExport.LABELS_PER_ZIP_MAX));
             }
             return new Asked(
-                    approvalService.ask(new ApprovalQuestion(CodeExport.KIND, ref, export.json(batch.count()))),
+                    approvalService.ask(new ApprovalRequestContent(CodeExport.KIND, ref, export.json(batch.count()))),
                     export.count(),
                     batch.count());
         });

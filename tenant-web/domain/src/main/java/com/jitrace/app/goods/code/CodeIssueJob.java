@@ -12,7 +12,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.OutboxRestoreQueries;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
-import com.jitrace.app.sync.readmodel.RightsQueries;
+import com.jitrace.app.sync.readmodel.LicenceAndAuthorisationQueries;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.IssueCodesStatement;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -57,7 +57,7 @@ public class CodeIssueJob implements JobHandler {
     private final CodeMerkleTreeRepository codeMerkleTreeRepository;
     private final HiddenCodeRangeRepository hiddenCodeRangeRepository;
     private final OutboxRestoreQueries outboxRestoreQueries;
-    private final RightsQueries rightsQueries;
+    private final LicenceAndAuthorisationQueries licenceAndAuthorisationQueries;
 
     @Inject
     CodeIssueJob(
@@ -69,7 +69,7 @@ public class CodeIssueJob implements JobHandler {
             CodeMerkleTreeRepository codeMerkleTreeRepository,
             HiddenCodeRangeRepository hiddenCodeRangeRepository,
             OutboxRestoreQueries outboxRestoreQueries,
-            RightsQueries rightsQueries) {
+            LicenceAndAuthorisationQueries licenceAndAuthorisationQueries) {
 
         this.databases = databases;
         this.keyring = keyring;
@@ -79,7 +79,7 @@ public class CodeIssueJob implements JobHandler {
         this.codeMerkleTreeRepository = codeMerkleTreeRepository;
         this.hiddenCodeRangeRepository = hiddenCodeRangeRepository;
         this.outboxRestoreQueries = outboxRestoreQueries;
-        this.rightsQueries = rightsQueries;
+        this.licenceAndAuthorisationQueries = licenceAndAuthorisationQueries;
     }
 
     @Override
@@ -112,7 +112,8 @@ public class CodeIssueJob implements JobHandler {
     /** Returns the submission. */
     public long send(SignedInUser who, String ref, CommitmentTree tree) {
         CodeBatch batch = codeBatchRepository.find(ref).orElseThrow();
-        CertifiedLicence licence = rightsQueries.findLicence(batch.licenceId()).orElseThrow();
+        CertifiedLicence licence =
+                licenceAndAuthorisationQueries.findLicence(batch.licenceId()).orElseThrow();
         codeMerkleTreeRepository.insert(new CommitmentTreeNodes(ref, tree));
         IssueCodesStatement issue = new IssueCodesStatement(
                 ref,

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.code;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.store.SerialIndex;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.projection.BatchOwnerRepository;
+import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -39,7 +39,7 @@ public class CodeLookup {
     }
 
     private final BatchCache batchCache;
-    private final BatchOwnerRepository batchOwnerRepository;
+    private final CodeBatchIssuerRepository codeBatchIssuerRepository;
 
     private final CommitmentTreeCache trees;
     private final SerialIndex serials;
@@ -47,12 +47,12 @@ public class CodeLookup {
     @Inject
     CodeLookup(
             BatchCache batchCache,
-            BatchOwnerRepository batchOwnerRepository,
+            CodeBatchIssuerRepository codeBatchIssuerRepository,
             CommitmentTreeCache trees,
             SerialIndex serials) {
         this.serials = serials;
         this.batchCache = batchCache;
-        this.batchOwnerRepository = batchOwnerRepository;
+        this.codeBatchIssuerRepository = codeBatchIssuerRepository;
 
         this.trees = trees;
     }
@@ -104,7 +104,8 @@ public class CodeLookup {
         printed.forEach((text, serial) -> Optional.ofNullable(found.get(serial))
                 .filter(item ->
                         !meansOriginal(self, issued.get(codes.get(text)), item) || serials.isComingTo(self, item))
-                .flatMap(item -> CodeRevealService.ofShownSerial(byRef.computeIfAbsent(item.ref(), this::batch), item))
+                .flatMap(item ->
+                        ItemCodeAccessService.ofShownSerial(byRef.computeIfAbsent(item.ref(), this::batch), item))
                 .ifPresent(code -> codes.put(text, code)));
         return codes;
     }
@@ -132,7 +133,7 @@ public class CodeLookup {
     public Optional<Code> readRandom(OrganisationId brand, PrintedSerial serial) {
         return serials.findRandom(brand, serial)
                 .or(() -> serial.withoutLot().flatMap(shorter -> serials.findRandom(brand, shorter)))
-                .flatMap(item -> CodeRevealService.ofShownSerial(batch(item.ref()), item));
+                .flatMap(item -> ItemCodeAccessService.ofShownSerial(batch(item.ref()), item));
     }
 
     /** The item's adopted serial, if it has one; in a session on its brand's database. */
@@ -160,7 +161,7 @@ public class CodeLookup {
 
     /** The brand whose batch a code names; empty when the chain has no such batch of a brand on this platform. */
     public Optional<OrganisationId> issuer(Code code) {
-        return batchOwnerRepository.owner(code.ref());
+        return codeBatchIssuerRepository.owner(code.ref());
     }
 
     /** The item of a code, if this brand issued it; in a transaction on the brand's database. */
@@ -196,7 +197,7 @@ public class CodeLookup {
     }
 
     private Optional<BatchCache.Batch> batch(String ref) {
-        return batchOwnerRepository.owner(ref).flatMap(brand -> batchCache.read(brand, ref));
+        return codeBatchIssuerRepository.owner(ref).flatMap(brand -> batchCache.read(brand, ref));
     }
 
     /** Issued codes that differ from a mistyped one in one symbol or by two neighbours that changed places, or by the keyboard, as suggestions. */

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.code;
 
 import com.google.zxing.qrcode.encoder.ByteMatrix;
 import com.jitrace.app.label.Barcode;
-import com.jitrace.app.label.PdfLabels;
+import com.jitrace.app.label.PdfLabelWriter;
 import com.jitrace.app.pdf.PdfCaptions;
 import java.io.Closeable;
 import java.io.IOException;
@@ -51,7 +51,7 @@ final class LabelSheetPdfWriter implements Closeable {
     /** @param smallTexts printed on each label */
     LabelSheetPdfWriter(List<String> smallTexts) throws IOException {
         this.smallTexts = smallTexts;
-        PdfLabels.forbidScaling(document);
+        PdfLabelWriter.forbidScaling(document);
         // a standard font would make the library search the machine's fonts
         try (InputStream file =
                 PDDocument.class.getResourceAsStream("/org/apache/pdfbox/resources/ttf/LiberationSans-Regular.ttf")) {

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.organisation.suspension.Suspension;
+import com.jitrace.app.organisation.suspension.BrandSuspension;
 import com.jitrace.app.organisation.suspension.SuspensionQueries;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -78,7 +78,7 @@ public class QuotaReservation {
     private CodeOrderService.Order reserve(
             String ref, String productId, int count, Function<CodeBatch, CodeOrderService.Ordered> store) {
         if (suspensionQueries.isInForce()) {
-            return new CodeOrderService.NotOrdered(Suspension.REFUSAL, "");
+            return new CodeOrderService.NotOrdered(BrandSuspension.REFUSAL, "");
         }
         Optional<Product> product = productRepository.find(productId);
         if (product.isEmpty()) {

@@ -107,7 +107,7 @@ public record ScannedLabelText(
         if (seen.length() == Code.LENGTH
                 && !seen.startsWith("00")
                 && CODE_FORM.matcher(seen).matches()) {
-            return ofElements(Map.of(LabelTextSplitter.SERIAL, seen));
+            return ofElements(Map.of(Gs1ElementStringSplitter.SERIAL, seen));
         }
         String text = WRAPPING.matcher(
                         SEPARATOR.matcher(SpellingNormaliser.plain(seen)).replaceAll("|"))
@@ -119,7 +119,7 @@ public record ScannedLabelText(
         String path = text.split("[?#]", 2)[0];
         Matcher hidden = HIDDEN_CODE_LINK.matcher(path);
         if (hidden.find()) {
-            return Optional.of(ofElements(Map.of(LabelTextSplitter.SERIAL, hidden.group(1))));
+            return Optional.of(ofElements(Map.of(Gs1ElementStringSplitter.SERIAL, hidden.group(1))));
         }
         Matcher item = ITEM_LINK.matcher(path);
         if (!item.find()) {
@@ -127,27 +127,28 @@ public record ScannedLabelText(
                     .matcher(path)
                     .results()
                     .findFirst()
-                    .map(unit -> ofElements(Map.of(LabelTextSplitter.SSCC, unit.group(1))));
+                    .map(unit -> ofElements(Map.of(Gs1ElementStringSplitter.SSCC, unit.group(1))));
         }
-        Map<String, String> elements = new HashMap<>(LabelTextSplitter.ofQuery(text));
-        elements.put(LabelTextSplitter.GTIN, Objects.requireNonNullElse(item.group(1), ""));
+        Map<String, String> elements = new HashMap<>(Gs1ElementStringSplitter.ofQuery(text));
+        elements.put(Gs1ElementStringSplitter.GTIN, Objects.requireNonNullElse(item.group(1), ""));
         Optional.ofNullable(item.group(2))
-                .ifPresent(lot -> elements.put(LabelTextSplitter.LOT, LabelTextSplitter.decoded(lot)));
+                .ifPresent(lot -> elements.put(Gs1ElementStringSplitter.LOT, Gs1ElementStringSplitter.decoded(lot)));
         elements.put(
-                LabelTextSplitter.SERIAL,
+                Gs1ElementStringSplitter.SERIAL,
                 GAPS.matcher(item.group(3).replace("%20", "")).replaceAll(""));
         return Optional.of(ofElements(elements));
     }
 
     private static ScannedLabelText ofString(String text) {
         String tight = GAPS.matcher(text).replaceAll("");
-        Map<String, String> elements = new HashMap<>(LabelTextSplitter.of(tight));
-        if (elements.containsKey(LabelTextSplitter.SERIAL) || elements.containsKey(LabelTextSplitter.SSCC)) {
+        Map<String, String> elements = new HashMap<>(Gs1ElementStringSplitter.of(tight));
+        if (elements.containsKey(Gs1ElementStringSplitter.SERIAL)
+                || elements.containsKey(Gs1ElementStringSplitter.SSCC)) {
             // blanks and dashes only group the other elements, but belong to a lot
             elements.computeIfPresent(
-                    LabelTextSplitter.LOT,
+                    Gs1ElementStringSplitter.LOT,
                     (identifier, lot) -> Stream.of(text.strip(), text.replaceAll("\\s", ""))
-                            .map(loose -> LabelTextSplitter.of(loose)
+                            .map(loose -> Gs1ElementStringSplitter.of(loose)
                                     .getOrDefault(identifier, "")
                                     .strip())
                             .filter(written ->
@@ -158,21 +159,24 @@ public record ScannedLabelText(
         }
         String bare = tight.replace("|", "");
         Matcher sscc = SSCC.matcher(bare);
-        return ofElements(
-                Map.of(LabelTextSplitter.SERIAL, bare, LabelTextSplitter.SSCC, sscc.matches() ? sscc.group(1) : ""));
+        return ofElements(Map.of(
+                Gs1ElementStringSplitter.SERIAL,
+                bare,
+                Gs1ElementStringSplitter.SSCC,
+                sscc.matches() ? sscc.group(1) : ""));
     }
 
     private static ScannedLabelText ofElements(Map<String, String> elements) {
-        String gtin = elements.getOrDefault(LabelTextSplitter.GTIN, "");
-        Matcher sscc = SSCC.matcher(elements.getOrDefault(LabelTextSplitter.SSCC, ""));
+        String gtin = elements.getOrDefault(Gs1ElementStringSplitter.GTIN, "");
+        Matcher sscc = SSCC.matcher(elements.getOrDefault(Gs1ElementStringSplitter.SSCC, ""));
         return new ScannedLabelText(
                 GTIN.matcher(gtin).matches() ? "0".repeat(GTIN_DIGITS - gtin.length()) + gtin : "",
-                elements.getOrDefault(LabelTextSplitter.SERIAL, ""),
+                elements.getOrDefault(Gs1ElementStringSplitter.SERIAL, ""),
                 sscc.matches() ? sscc.group(1) : "",
-                elements.getOrDefault(LabelTextSplitter.LOT, ""),
-                day(elements.getOrDefault(LabelTextSplitter.MADE, ""), month -> month.atDay(1)),
-                day(elements.getOrDefault(LabelTextSplitter.EXPIRES, ""), YearMonth::atEndOfMonth),
-                day(elements.getOrDefault(LabelTextSplitter.BEST_BEFORE, ""), YearMonth::atEndOfMonth));
+                elements.getOrDefault(Gs1ElementStringSplitter.LOT, ""),
+                day(elements.getOrDefault(Gs1ElementStringSplitter.MADE, ""), month -> month.atDay(1)),
+                day(elements.getOrDefault(Gs1ElementStringSplitter.EXPIRES, ""), YearMonth::atEndOfMonth),
+                day(elements.getOrDefault(Gs1ElementStringSplitter.BEST_BEFORE, ""), YearMonth::atEndOfMonth));
     }
 
     /** @param ofMonth what the day 00 means */
@@ -208,12 +212,13 @@ public record ScannedLabelText(
         } else if (text.startsWith(PrintedSerial.URN)) {
             return PrintedSerial.of("", unescaped(text.substring(PrintedSerial.URN.length())));
         }
-        Map<String, String> elements = LabelTextSplitter.ofAnyLength(text);
-        return elements.containsKey(LabelTextSplitter.GTIN) && elements.containsKey(LabelTextSplitter.SERIAL)
+        Map<String, String> elements = Gs1ElementStringSplitter.ofAnyLength(text);
+        return elements.containsKey(Gs1ElementStringSplitter.GTIN)
+                        && elements.containsKey(Gs1ElementStringSplitter.SERIAL)
                 ? besideGtin(
-                        elements.get(LabelTextSplitter.GTIN).strip(),
-                        elements.get(LabelTextSplitter.SERIAL).strip())
-                : PrintedSerial.of("", LabelTextSplitter.makersMark(text));
+                        elements.get(Gs1ElementStringSplitter.GTIN).strip(),
+                        elements.get(Gs1ElementStringSplitter.SERIAL).strip())
+                : PrintedSerial.of("", Gs1ElementStringSplitter.makersMark(text));
     }
 
     /** The same without quotes, a caption and blanks. These can belong to a serial, so look it up only if the text as it is names nothing. */
@@ -235,7 +240,7 @@ public record ScannedLabelText(
 
     /** A part of a link or URN without its escapes. */
     public static String unescaped(String part) {
-        return LabelTextSplitter.decoded(part);
+        return Gs1ElementStringSplitter.decoded(part);
     }
 
     /** The item's code in a text of any form; empty when there is none or it has a typing error. */

@@ -9,7 +9,7 @@ import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.catalogue.ProductDataVersion;
 import com.jitrace.app.goods.catalogue.ProductVersionRepository;
 import com.jitrace.app.goods.context.ElectronicLabelAddress.Selector;
-import com.jitrace.app.goods.translation.BrandPhraseRepository;
+import com.jitrace.app.goods.translation.BrandTextTranslationRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.release.ReleasedItemQueries;
@@ -67,7 +67,7 @@ public class ElectronicLabelFinder {
     private final PackItemContextFactory packItemContextFactory;
     private final PackContextCache packContextCache;
     private final PackCaller packCaller;
-    private final BrandPhraseRepository brandPhraseRepository;
+    private final BrandTextTranslationRepository brandTextTranslationRepository;
     private final Clock clock;
     private final ProductVersionRepository productVersionRepository;
     private final ReleasedItemQueries releasedItemQueries;
@@ -79,7 +79,7 @@ public class ElectronicLabelFinder {
             PackItemContextFactory packItemContextFactory,
             PackContextCache packContextCache,
             PackCaller packCaller,
-            BrandPhraseRepository brandPhraseRepository,
+            BrandTextTranslationRepository brandTextTranslationRepository,
             Clock clock,
             ProductVersionRepository productVersionRepository,
             ReleasedItemQueries releasedItemQueries) {
@@ -88,7 +88,7 @@ public class ElectronicLabelFinder {
         this.packItemContextFactory = packItemContextFactory;
         this.packContextCache = packContextCache;
         this.packCaller = packCaller;
-        this.brandPhraseRepository = brandPhraseRepository;
+        this.brandTextTranslationRepository = brandTextTranslationRepository;
         this.clock = clock;
         this.productVersionRepository = productVersionRepository;
         this.releasedItemQueries = releasedItemQueries;
@@ -143,8 +143,8 @@ public class ElectronicLabelFinder {
                 () -> packItemContextFactory.ofProduct(product.id(), product.gtin(), past.sheet(), clock.instant()));
         List<Optional<List<PackPageSection>>> answers = items.stream()
                 .map(item -> packCaller.electronicLabel(
-                        item.translatedBy(
-                                values -> databases.readOnly(brand, () -> brandPhraseRepository.cached(values))),
+                        item.translatedBy(values ->
+                                databases.readOnly(brand, () -> brandTextTranslationRepository.cached(values))),
                         wanted))
                 .toList();
         List<Optional<String>> vintages =

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.context;
 
-import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.extension.BrandOwnRulePack;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.catalogue.ProductData;
@@ -8,10 +8,10 @@ import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.tenancy.QueryCache;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.CertifiedRecall;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.spi.packfile.Fact;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -66,7 +66,7 @@ class PackContextCache {
                         .map(product -> new Described(product, product.sheet())));
     }
 
-    ProductData asReleased(Described described, List<ItemEvent> journey) {
+    ProductData asReleased(Described described, List<ItemJourneyStep> journey) {
         return journey.stream()
                 .filter(event -> event.act().equals("release") || event.act().equals("commission"))
                 .findFirst()
@@ -91,11 +91,11 @@ class PackContextCache {
                 .collect(Collectors.toSet());
     }
 
-    AttachedFileFacts.OfItems files(OwnRules rules, String ref, ItemStateRun.Span items) {
+    AttachedFileFacts.OfItems files(BrandOwnRulePack rules, String ref, ItemStateRun.Span items) {
         return rules.uses(Fact.Scope.FILE) ? fileFacts.of(rules.file(), ref, items) : AttachedFileFacts.NONE;
     }
 
-    List<RecallFlag> recalls() {
+    List<CertifiedRecall> recalls() {
         return cache.get(
                 ReadModelQueries.RECALLS_IN_FORCE, List.of(), () -> List.copyOf(readModelQueries.recallsInForce()));
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.context;
 
-import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.extension.BrandOwnRulePack;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -18,7 +18,7 @@ public record PackContextPurpose(
         Instant now,
         String region,
         String releaseLot,
-        Optional<OwnRules> own) {
+        Optional<BrandOwnRulePack> own) {
     public enum Purpose {
         /** With the product's present data, so that the brand can mend what stops a step. */
         RULES,
@@ -37,12 +37,12 @@ public record PackContextPurpose(
         return new PackContextPurpose(purpose, brandParty, "", now, "", "");
     }
 
-    public PackContextPurpose withOwn(Optional<OwnRules> rules) {
+    public PackContextPurpose withOwn(Optional<BrandOwnRulePack> rules) {
         return new PackContextPurpose(purpose, brandParty, brandName, now, region, releaseLot, rules);
     }
 
     /** With these rules only if they concern the step or the verdict, because contexts cost queries. */
-    public PackContextPurpose withOwn(OwnRules rules, String point) {
+    public PackContextPurpose withOwn(BrandOwnRulePack rules, String point) {
         return withOwn(Optional.of(rules).filter(one -> one.concerns(point)));
     }
 }

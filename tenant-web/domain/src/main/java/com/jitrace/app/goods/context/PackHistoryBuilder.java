@@ -5,8 +5,8 @@ import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.sync.document.CommitmentOpening;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
-import com.jitrace.app.sync.document.StepDocument;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.document.StepPackValuesDocument;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.spi.BusinessStep;
 import com.jitrace.spi.ProcessStep;
 import java.time.Instant;
@@ -29,7 +29,7 @@ final class PackHistoryBuilder {
             PartnershipRepository partnershipRepository,
             CommitmentOpeningRepository commitmentOpeningRepository,
             PackContextPurpose query,
-            List<ItemEvent> events,
+            List<ItemJourneyStep> events,
             PartnerLookup partnerLookup) {
         this.query = query;
         List<String> commitments = events.stream()
@@ -52,17 +52,17 @@ final class PackHistoryBuilder {
         }
     }
 
-    List<ProcessStep> of(PackDescription pack, List<ItemEvent> journey) {
+    List<ProcessStep> of(PackDescription pack, List<ItemJourneyStep> journey) {
         return journey.stream()
                 .skip(Math.max(0, journey.size() - pack.stepsMax()))
                 .map(event -> made.computeIfAbsent(List.of(pack.id(), event.id()), key -> step(pack, event)))
                 .toList();
     }
 
-    private ProcessStep step(PackDescription pack, ItemEvent event) {
-        StepDocument document = Optional.ofNullable(openings.get(event.doc()))
-                .flatMap(StepDocument::of)
-                .orElse(new StepDocument(event.act(), Map.of()));
+    private ProcessStep step(PackDescription pack, ItemJourneyStep event) {
+        StepPackValuesDocument document = Optional.ofNullable(openings.get(event.doc()))
+                .flatMap(StepPackValuesDocument::of)
+                .orElse(new StepPackValuesDocument(event.act(), Map.of()));
         return new ProcessStep(
                 pack.businessStep(document.step()).map(BusinessStep::id).orElse(name(event)),
                 Instant.ofEpochMilli(event.happenedAt()),
@@ -76,7 +76,7 @@ final class PackHistoryBuilder {
     }
 
     /** The first run of an entry about building is the item, and the others are its parts. The brand sees both: an assembly holds one brand's parts. */
-    static String name(ItemEvent event) {
+    static String name(ItemJourneyStep event) {
         boolean ofPart = event.id().part() > 0;
         return switch (event.act()) {
             case "assemble" -> ofPart ? "build-in" : "assemble";

@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.context;
 
+import com.jitrace.app.extension.BrandOwnRulePack;
 import com.jitrace.app.extension.BrandPacks;
 import com.jitrace.app.extension.EnabledPack;
 import com.jitrace.app.extension.EnabledPackCache;
-import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.PackItemView;
 import com.jitrace.app.extension.PassportValues;
 import com.jitrace.app.geo.TimeZones;
@@ -14,13 +14,13 @@ import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.CertifiedRecall;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.JourneyGrouper;
 import com.jitrace.app.sync.readmodel.JourneyGrouper.SharedJourney;
-import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.app.text.BrandTranslations;
 import com.jitrace.spi.Circumstances;
@@ -81,7 +81,7 @@ public class PackItemContextFactory {
     }
 
     /** The own rules that judge this step. */
-    public OwnRules ownRules(ItemEvent step) {
+    public BrandOwnRulePack ownRules(ItemJourneyStep step) {
         return enabledPackCache.ownAt(step.leafIndex());
     }
 
@@ -102,19 +102,19 @@ public class PackItemContextFactory {
     }
 
     /** The items of a step as they were right after it, with their present lot and recalls; without those for which it was corrected. */
-    public List<SimilarItemGroup> after(PackContextPurpose query, ItemEvent step) {
+    public List<SimilarItemGroup> after(PackContextPurpose query, ItemJourneyStep step) {
         return batch(query, step.ref(), new ItemStateRun.Span(step.first(), step.last()))
                 .map(batch -> batch.groups(leftBy(step, journeyGrouper.upTo(step, batch.cuts()))))
                 .orElse(List.of());
     }
 
     /** The same for many steps. Those of single items, such as a till's sales, share their queries. */
-    public Map<ItemEvent.Id, List<SimilarItemGroup>> after(
-            Function<ItemEvent, PackContextPurpose> queries, List<ItemEvent> steps) {
-        Map<ItemEvent.Id, List<SimilarItemGroup>> groups = new HashMap<>();
-        Map<ItemEvent.Id, OfBatch> batches = new HashMap<>();
-        Map<String, List<ItemEvent>> single = new HashMap<>();
-        for (ItemEvent step : steps) {
+    public Map<ItemJourneyStep.Id, List<SimilarItemGroup>> after(
+            Function<ItemJourneyStep, PackContextPurpose> queries, List<ItemJourneyStep> steps) {
+        Map<ItemJourneyStep.Id, List<SimilarItemGroup>> groups = new HashMap<>();
+        Map<ItemJourneyStep.Id, OfBatch> batches = new HashMap<>();
+        Map<String, List<ItemJourneyStep>> single = new HashMap<>();
+        for (ItemJourneyStep step : steps) {
             if (step.first() < step.last()) {
                 groups.put(step.id(), after(queries.apply(step), step));
             } else {
@@ -126,8 +126,8 @@ public class PackItemContextFactory {
                         });
             }
         }
-        for (List<ItemEvent> some : single.values()) {
-            Map<ItemEvent.Id, List<SharedJourney>> journeys = journeyGrouper.upTo(some, Set.of());
+        for (List<ItemJourneyStep> some : single.values()) {
+            Map<ItemJourneyStep.Id, List<SharedJourney>> journeys = journeyGrouper.upTo(some, Set.of());
             PackHistoryBuilder past = pastSteps(
                     queries.apply(some.getFirst()), journeys.values().stream().flatMap(List::stream));
             some.forEach(step -> groups.put(
@@ -138,7 +138,7 @@ public class PackItemContextFactory {
         return groups;
     }
 
-    private static List<SharedJourney> leftBy(ItemEvent step, List<SharedJourney> journeys) {
+    private static List<SharedJourney> leftBy(ItemJourneyStep step, List<SharedJourney> journeys) {
         return journeys.stream()
                 .map(journey -> new SharedJourney(
                         new ItemStateRun(
@@ -195,7 +195,7 @@ public class PackItemContextFactory {
                 : ItemContext.Status.valueOf(stored.toUpperCase(Locale.ROOT));
     }
 
-    private static String statusAfter(ItemEvent step) {
+    private static String statusAfter(ItemJourneyStep step) {
         return switch (PackHistoryBuilder.name(step)) {
             case "release", "commission", "return", "take-out", "void" -> ItemState.RELEASED;
             case "build-in" -> ItemState.CONSUMED;
@@ -230,7 +230,7 @@ public class PackItemContextFactory {
     /** For rules a pack's passport also marks a product as one of its industry, so that empty product fields switch no stop off. */
     private List<EnabledPack> concerned(
             PackContextPurpose query, BrandPacks brand, PackContextCache.Described product) {
-        return Stream.concat(brand.enabled().stream(), query.own().map(OwnRules::enabled).stream())
+        return Stream.concat(brand.enabled().stream(), query.own().map(BrandOwnRulePack::enabled).stream())
                 .filter(one -> one.pack().concerns(product.sheet().attributes())
                         || (query.purpose() == PackContextPurpose.Purpose.RULES
                                 && !passport(one, product.product().id(), Optional.empty())
@@ -275,7 +275,7 @@ public class PackItemContextFactory {
                                     .flatMap(items -> items.keySet().stream())
                                     .flatMap(index -> Stream.of(index, index + 1)),
                             packContextCache.recalls().stream()
-                                    .map(RecallFlag::target)
+                                    .map(CertifiedRecall::target)
                                     .filter(target -> target.scope().equals("items")
                                             && target.target().equals(ref))
                                     .flatMap(target -> Stream.of(target.first(), target.last() + 1)))
@@ -385,7 +385,7 @@ public class PackItemContextFactory {
             return flags;
         }
 
-        private boolean concerns(RecallFlag recall, ItemStateRun run) {
+        private boolean concerns(CertifiedRecall recall, ItemStateRun run) {
             return recall.target().scope().equals("unit")
                     ? unitRepository.around(run.state().unit()).stream()
                             .anyMatch(unit -> unit.id().equals(recall.target().target()))

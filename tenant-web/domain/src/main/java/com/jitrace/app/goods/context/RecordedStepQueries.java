@@ -1,11 +1,11 @@
 package com.jitrace.app.goods.context;
 
-import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.extension.BrandOwnRulePack;
 import com.jitrace.app.sync.document.CommitmentOpening;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
-import com.jitrace.app.sync.document.CommittedStep;
-import com.jitrace.app.sync.document.StepDocument;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.document.StepPackValuesDocument;
+import com.jitrace.app.sync.document.StepValueCommitments;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.JourneyGrouper;
 import com.jitrace.spi.packfile.StepDefinition;
@@ -19,10 +19,10 @@ import java.util.stream.Collectors;
 
 /** The certified steps of one item with their values, in a session of its brand's database. */
 public final class RecordedStepQueries {
-    private static final String OWN = OwnRules.PACK + ".";
+    private static final String OWN = BrandOwnRulePack.PACK + ".";
 
     /** @param values empty for a step without own values */
-    public record RecordedStep(ItemEvent event, Optional<CommittedStep> values) {}
+    public record RecordedStep(ItemJourneyStep event, Optional<StepValueCommitments> values) {}
 
     private final JourneyGrouper.SharedJourney journey;
     private final Map<String, CommitmentOpening> openings;
@@ -38,7 +38,7 @@ public final class RecordedStepQueries {
         this.openings =
                 commitmentOpeningRepository
                         .findAll(journey.events().stream()
-                                .map(ItemEvent::doc)
+                                .map(ItemJourneyStep::doc)
                                 .filter(doc -> !doc.isEmpty())
                                 .toList())
                         .stream()
@@ -52,15 +52,15 @@ public final class RecordedStepQueries {
 
     /** What rules call {@code last}: the newest step of this kind, unless one that ends it has followed. */
     public Optional<RecordedStep> last(StepDefinition step) {
-        for (ItemEvent event : journey.events().reversed()) {
+        for (ItemJourneyStep event : journey.events().reversed()) {
             Optional<CommitmentOpening> opening = Optional.ofNullable(openings.get(event.doc()));
-            String name = opening.flatMap(StepDocument::of)
-                    .map(StepDocument::step)
+            String name = opening.flatMap(StepPackValuesDocument::of)
+                    .map(StepPackValuesDocument::step)
                     .filter(id -> id.startsWith(OWN))
                     .map(id -> id.substring(OWN.length()))
                     .orElse(PackHistoryBuilder.name(event));
             if (name.equals(step.id())) {
-                return Optional.of(new RecordedStep(event, opening.flatMap(CommittedStep::of)));
+                return Optional.of(new RecordedStep(event, opening.flatMap(StepValueCommitments::of)));
             } else if (step.endedBy().contains(name)) {
                 break;
             }

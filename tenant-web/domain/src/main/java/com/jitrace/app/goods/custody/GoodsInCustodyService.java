@@ -13,7 +13,7 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.TransitTime;
-import com.jitrace.app.sync.readmodel.UnitEvent;
+import com.jitrace.app.sync.readmodel.UnitHistoryStep;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -57,10 +57,10 @@ public class GoodsInCustodyService {
             String sscc,
             List<Lot> contents,
             List<String> units,
-            List<UnitEvent> journey,
+            List<UnitHistoryStep> journey,
             Map<Long, String> regions) {
         /** Where a step was recorded; "" when it names no place, or this organisation was not told of it. */
-        public String region(UnitEvent step) {
+        public String region(UnitHistoryStep step) {
             return regions.getOrDefault(step.leafIndex(), "");
         }
 

@@ -1,11 +1,11 @@
 package com.jitrace.app.goods.custody;
 
 import com.jitrace.app.goods.code.IssuedBatch;
-import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
-import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementObstacle;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
+import com.jitrace.app.goods.selection.AccessCheckedCodeResolver;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
-import com.jitrace.app.goods.selection.VisibleCodeReader;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -13,13 +13,13 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.document.DocumentRepository;
+import com.jitrace.app.sync.document.ChainReferencedDocumentRepository;
+import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -67,9 +67,9 @@ public class RecalledGoodsService {
 
     private final UnitOfWork unitOfWork;
     private final OrganisationDirectory organisationDirectory;
-    private final VisibleCodeReader visibleCodeReader;
+    private final AccessCheckedCodeResolver accessCheckedCodeResolver;
     private final ReadModelQueries readModelQueries;
-    private final DocumentRepository documentRepository;
+    private final ChainReferencedDocumentRepository chainReferencedDocumentRepository;
     private final UnitRepository unitRepository;
     private final ItemRunRepository itemRunRepository;
 
@@ -77,16 +77,16 @@ public class RecalledGoodsService {
     RecalledGoodsService(
             UnitOfWork unitOfWork,
             OrganisationDirectory organisationDirectory,
-            VisibleCodeReader visibleCodeReader,
+            AccessCheckedCodeResolver accessCheckedCodeResolver,
             ReadModelQueries readModelQueries,
-            DocumentRepository documentRepository,
+            ChainReferencedDocumentRepository chainReferencedDocumentRepository,
             UnitRepository unitRepository,
             ItemRunRepository itemRunRepository) {
         this.unitOfWork = unitOfWork;
         this.organisationDirectory = organisationDirectory;
-        this.visibleCodeReader = visibleCodeReader;
+        this.accessCheckedCodeResolver = accessCheckedCodeResolver;
         this.readModelQueries = readModelQueries;
-        this.documentRepository = documentRepository;
+        this.chainReferencedDocumentRepository = chainReferencedDocumentRepository;
         this.unitRepository = unitRepository;
         this.itemRunRepository = itemRunRepository;
     }
@@ -122,19 +122,19 @@ public class RecalledGoodsService {
     }
 
     /** The recalled items of a share; the caller has checked that the organisation holds them. */
-    public List<BlockedGoods> among(OrganisationId self, SelectionBrandShare share) {
+    public List<MovementObstacle> among(OrganisationId self, SelectionBrandShare share) {
         List<Hull> hulls = share.items().stream()
                 .flatMap(items -> hull(self, items).stream())
                 .toList();
-        List<BlockedGoods> all = new ArrayList<>();
+        List<MovementObstacle> all = new ArrayList<>();
         for (Flagged flag : flagged(share.party().tenant(), hulls)) {
             for (BatchItems some : share.items()) {
                 if (some.batch().equals(flag.hull().batch().ref())) {
                     some.ranges().ranges().stream()
                             .flatMap(range ->
                                     flag.span().and(new ItemStateRun.Span(range.first(), range.last())).stream())
-                            .map(both -> new BlockedGoods(
-                                    MovementBlockReason.RECALLED,
+                            .map(both -> new MovementObstacle(
+                                    MovementRefusalReason.RECALLED,
                                     ItemRangeOrUnit.items(some.batch(), both.first(), both.last()),
                                     flag.words().reason(),
                                     flag.words().remedy()))
@@ -154,7 +154,7 @@ public class RecalledGoodsService {
     private Optional<Hull> hull(OrganisationId self, BatchItems items) {
         ItemStateRun.Span span = new ItemStateRun.Span(
                 items.ranges().ranges().get(0).first(), items.ranges().last());
-        return visibleCodeReader.findBatch(self, items.batch()).map(batch -> new Hull(batch, span));
+        return accessCheckedCodeResolver.findBatch(self, items.batch()).map(batch -> new Hull(batch, span));
     }
 
     private List<Flagged> flagged(OrganisationId brand, List<Hull> hulls) {
@@ -162,7 +162,7 @@ public class RecalledGoodsService {
                 ? List.of()
                 : unitOfWork.readDatabaseOf(brand, () -> {
                     List<Flagged> all = new ArrayList<>();
-                    for (RecallFlag flag : readModelQueries.recallsInForce()) {
+                    for (CertifiedRecall flag : readModelQueries.recallsInForce()) {
                         Words words = words(flag);
                         for (Hull hull : hulls) {
                             spans(flag.target(), hull.batch()).stream()
@@ -193,8 +193,8 @@ public class RecalledGoodsService {
         return merged;
     }
 
-    private Words words(RecallFlag flag) {
-        return documentRepository
+    private Words words(CertifiedRecall flag) {
+        return chainReferencedDocumentRepository
                 .document(flag.doc())
                 .map(notice -> new Words(unended(notice.text("reason")), notice.text("remedy")))
                 .orElseGet(() -> new Words(flag.reason(), ""));
@@ -206,7 +206,7 @@ public class RecalledGoodsService {
     }
 
     /** The items of a batch that a recall covers; call it in the brand's database. */
-    private List<ItemStateRun.Span> spans(RecallFlag.Target target, IssuedBatch batch) {
+    private List<ItemStateRun.Span> spans(CertifiedRecall.Target target, IssuedBatch batch) {
         ItemStateRun.Span whole = new ItemStateRun.Span(0, batch.batchCount() - 1);
         return switch (target.scope()) {
             case "product" -> target.target().equals(batch.productId()) ? List.of(whole) : List.of();

@@ -5,7 +5,7 @@ import com.jitrace.app.goods.expected.ItemValueMap;
 import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EventGoods;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ import java.util.TreeMap;
 public final class WholeUnitFinder {
 
     private final PendingGoodsState goods;
-    private final AuthorisedAct act;
+    private final AuthorisableAct act;
 
     /** By unit: how many of the items directly in it are named, and the shares that name any in it or deeper. */
     private final Map<String, Integer> named = new TreeMap<>();
@@ -40,7 +40,7 @@ public final class WholeUnitFinder {
      * @param goods read with the neighbours of these items
      * @param shares all that move together; no item is in two of them
      */
-    public WholeUnitFinder(PendingGoodsState goods, AuthorisedAct act, List<SelectionBrandShare> shares) {
+    public WholeUnitFinder(PendingGoodsState goods, AuthorisableAct act, List<SelectionBrandShare> shares) {
         this.goods = goods;
         this.act = act;
         for (SelectionBrandShare share : goods.isReliable() ? shares : List.<SelectionBrandShare>of()) {
@@ -96,7 +96,7 @@ public final class WholeUnitFinder {
         if (!named.containsKey(unit)) {
             return Optional.empty();
         }
-        boolean offPallet = act == AuthorisedAct.SHIP
+        boolean offPallet = act == AuthorisableAct.SHIP
                 && Objects.requireNonNull(naming.get(unit)).getFirst().own();
         return goods.outwards(unit).reversed().stream()
                 .filter(one -> widened.contains(one)

@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.delivery;
 
-import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
-import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementObstacle;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -22,7 +22,7 @@ class DamagedPieceFinder {
     }
 
     /** The damaged pieces among these, as obstacles for a sale; call it in a transaction of the seller. */
-    List<BlockedGoods> among(List<SelectionBrandShare> shares) {
+    List<MovementObstacle> among(List<SelectionBrandShare> shares) {
         ItemSet wanted = shares.stream()
                 .flatMap(share -> share.items().stream())
                 .map(items -> ItemSet.of(items.ranges().ranges().stream()
@@ -30,9 +30,9 @@ class DamagedPieceFinder {
                                 new ItemSet.Stretch(items.batch(), new ItemStateRun.Span(range.first(), range.last())))
                         .toList()))
                 .reduce(ItemSet.NONE, ItemSet::or);
-        return deliveryReportRepository.reported(DeliveryReport.Kind.DAMAGED, wanted).stretches().stream()
-                .map(some -> BlockedGoods.of(
-                        MovementBlockReason.DAMAGED,
+        return deliveryReportRepository.reported(DamagedOrMissingGoodsReport.Kind.DAMAGED, wanted).stretches().stream()
+                .map(some -> MovementObstacle.of(
+                        MovementRefusalReason.DAMAGED,
                         ItemRangeOrUnit.items(
                                 some.ref(), some.span().first(), some.span().last()),
                         ""))

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.delivery;
 
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -18,14 +18,19 @@ public enum DeliveryDiscrepancyDecision {
     WRITE_OFF;
 
     /** The entry for pieces that are written off: missing pieces are cancelled, since their codes may appear anywhere; damaged ones are destroyed. */
-    static AuthorisedAct writeOffAct(DeliveryReport.Subject subject) {
-        return subject.kind() == DeliveryReport.Kind.MISSING ? AuthorisedAct.CANCEL : AuthorisedAct.DESTROY;
+    static AuthorisableAct writeOffAct(DamagedOrMissingGoodsReport.Subject subject) {
+        return subject.kind() == DamagedOrMissingGoodsReport.Kind.MISSING
+                ? AuthorisableAct.CANCEL
+                : AuthorisableAct.DESTROY;
     }
 
     /** The possible decisions of one side about pieces in this state. */
     static Set<DeliveryDiscrepancyDecision> of(
-            DeliveryReport.Subject subject, ReportedPieceState state, boolean bySender, boolean askedBack) {
-        boolean missing = subject.kind() == DeliveryReport.Kind.MISSING;
+            DamagedOrMissingGoodsReport.Subject subject,
+            ReportedPieceState state,
+            boolean bySender,
+            boolean askedBack) {
+        boolean missing = subject.kind() == DamagedOrMissingGoodsReport.Kind.MISSING;
         Set<DeliveryDiscrepancyDecision> open = EnumSet.noneOf(DeliveryDiscrepancyDecision.class);
         if (state == ReportedPieceState.ON_THE_WAY && missing && !subject.held()) {
             if (bySender) {

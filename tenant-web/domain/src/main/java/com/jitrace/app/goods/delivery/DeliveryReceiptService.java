@@ -72,7 +72,7 @@ public class DeliveryReceiptService {
     private final DeliveryScanResolver deliveryScanResolver;
     private final ReceiptEntryBuilder receiptEntryBuilder;
     private final DeliveryReportWriter deliveryReportWriter;
-    private final DiscrepancyRepository discrepancyRepository;
+    private final DeliveryDiscrepancyRepository deliveryDiscrepancyRepository;
 
     @Inject
     DeliveryReceiptService(
@@ -81,13 +81,13 @@ public class DeliveryReceiptService {
             DeliveryScanResolver deliveryScanResolver,
             ReceiptEntryBuilder receiptEntryBuilder,
             DeliveryReportWriter deliveryReportWriter,
-            DiscrepancyRepository discrepancyRepository) {
+            DeliveryDiscrepancyRepository deliveryDiscrepancyRepository) {
         this.unitOfWork = unitOfWork;
         this.incomingPieceFinder = incomingPieceFinder;
         this.deliveryScanResolver = deliveryScanResolver;
         this.receiptEntryBuilder = receiptEntryBuilder;
         this.deliveryReportWriter = deliveryReportWriter;
-        this.discrepancyRepository = discrepancyRepository;
+        this.deliveryDiscrepancyRepository = deliveryDiscrepancyRepository;
     }
 
     /**
@@ -232,7 +232,7 @@ public class DeliveryReceiptService {
     private void keep(SignedInUser who, DeliveryComparison comparison, boolean observed) {
         for (DeliveryComparison.Difference difference : comparison.differences()) {
             boolean onChain = observed && difference.kind() == DeliveryComparison.Kind.SURPLUS;
-            discrepancyRepository.insert(new DeliveryDiscrepancy(
+            deliveryDiscrepancyRepository.insert(new DeliveryDiscrepancy(
                     unitOfWork.newId(), difference, onChain ? "observed" : "noted", who.accountId(), unitOfWork.now()));
         }
     }
@@ -246,6 +246,6 @@ public class DeliveryReceiptService {
     /** The same after the first {@code offset}. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<DeliveryDiscrepancy> discrepancies(int offset) {
-        return unitOfWork.inTransaction(() -> discrepancyRepository.list(offset, DISCREPANCIES_MAX));
+        return unitOfWork.inTransaction(() -> deliveryDiscrepancyRepository.list(offset, DISCREPANCIES_MAX));
     }
 }

@@ -50,7 +50,7 @@ class DeliveryReportCopyListener implements DomainEventListener {
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
         String id = event.as(DeliveryReportChangedEvent.class).report();
-        DeliveryReport report = databases
+        DamagedOrMissingGoodsReport report = databases
                 .inTransaction(organisation, () -> deliveryReportRepository.find(id))
                 .orElseThrow();
         // a party without an organisation on this platform can read only the chain
@@ -62,20 +62,20 @@ class DeliveryReportCopyListener implements DomainEventListener {
     }
 
     /** Stores the report in the other side's database; call it in a transaction there. */
-    private boolean take(DeliveryReport report) {
-        Optional<DeliveryReport> known = deliveryReportRepository.find(report.id());
+    private boolean take(DamagedOrMissingGoodsReport report) {
+        Optional<DamagedOrMissingGoodsReport> known = deliveryReportRepository.find(report.id());
         if (known.isPresent()) {
             known.get().learn(report);
             return true;
         }
-        DeliveryReport.Subject subject = report.subject();
+        DamagedOrMissingGoodsReport.Subject subject = report.subject();
         ItemSet.Stretch pieces = subject.pieces();
         boolean sent = !report.isByUs()
                 && !readModelQueries
                         .handled(pieces.ref(), pieces.span(), Set.of(subject.sender()))
                         .isEmpty();
         if (sent) {
-            DeliveryReport copy = report.forSender();
+            DamagedOrMissingGoodsReport copy = report.forSender();
             copy.learn(report);
             deliveryReportRepository.insert(copy);
             eventPublisher.publish(new DeliveryReportReceivedEvent(

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.delivery;
 
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.MovementStepQueries;
 import jakarta.enterprise.context.Dependent;
@@ -23,7 +23,7 @@ class DeliveryReportRepository {
     static final int ROWS_MAX = 200;
 
     /** The last shipment of some pieces. */
-    record Shipment(ItemEvent entry, ItemSet.Stretch pieces) {}
+    record Shipment(ItemJourneyStep entry, ItemSet.Stretch pieces) {}
 
     private final Session session;
     private final MovementStepQueries movementStepQueries;
@@ -34,30 +34,30 @@ class DeliveryReportRepository {
         this.movementStepQueries = movementStepQueries;
     }
 
-    Optional<DeliveryReport> find(String id) {
-        return Optional.ofNullable(session.find(DeliveryReport.class, id));
+    Optional<DamagedOrMissingGoodsReport> find(String id) {
+        return Optional.ofNullable(session.find(DamagedOrMissingGoodsReport.class, id));
     }
 
     /** Newest first. */
-    List<DeliveryReport> open() {
+    List<DamagedOrMissingGoodsReport> open() {
         return session.createQuery(
-                        "from DeliveryReport d where d.ended = '' order by d.reportedAt desc, d.ref, d.firstIndex",
-                        DeliveryReport.class)
+                        "from DamagedOrMissingGoodsReport d where d.ended = '' order by d.reportedAt desc, d.ref, d.firstIndex",
+                        DamagedOrMissingGoodsReport.class)
                 .setMaxResults(ROWS_MAX)
                 .list();
     }
 
     /** Closed reports, the most recently closed first. */
-    List<DeliveryReport> ended() {
+    List<DamagedOrMissingGoodsReport> ended() {
         return session.createQuery(
-                        "from DeliveryReport d where d.ended <> '' order by d.changedAt desc, d.ref, d.firstIndex",
-                        DeliveryReport.class)
+                        "from DamagedOrMissingGoodsReport d where d.ended <> '' order by d.changedAt desc, d.ref, d.firstIndex",
+                        DamagedOrMissingGoodsReport.class)
                 .setMaxResults(ROWS_MAX)
                 .list();
     }
 
     /** The pieces that this organisation reported like this as their receiver, in reports that are still open. */
-    ItemSet reported(DeliveryReport.Kind kind, ItemSet among) {
+    ItemSet reported(DamagedOrMissingGoodsReport.Kind kind, ItemSet among) {
         // Hibernate translates a query with a list parameter again each time, and each sale asks this
         Sql any = Sql.of(
                 "SELECT EXISTS (SELECT 1 FROM delivery_report WHERE ended = '' AND kind = ? AND ref IN (?))",
@@ -70,9 +70,9 @@ class DeliveryReportRepository {
                 ? ItemSet.NONE
                 : ItemSet.of(session
                                 .createQuery(
-                                        "from DeliveryReport d where d.ended = '' and d.byUs = false and d.kind = :kind"
+                                        "from DamagedOrMissingGoodsReport d where d.ended = '' and d.byUs = false and d.kind = :kind"
                                                 + " and d.ref in (:refs)",
-                                        DeliveryReport.class)
+                                        DamagedOrMissingGoodsReport.class)
                                 .setParameter("kind", kind.name())
                                 .setParameterList("refs", among.refs())
                                 .list()
@@ -83,10 +83,10 @@ class DeliveryReportRepository {
     }
 
     /** The last matching shipment of each of these pieces; pieces without one are left out. */
-    List<Shipment> shipments(ItemSet.Stretch pieces, Predicate<ItemEvent> wanted) {
+    List<Shipment> shipments(ItemSet.Stretch pieces, Predicate<ItemJourneyStep> wanted) {
         List<Shipment> found = new ArrayList<>();
         List<ItemStateRun.Span> left = List.of(pieces.span());
-        for (ItemEvent entry : movementStepQueries.shipmentsOf(pieces.ref(), pieces.span())) {
+        for (ItemJourneyStep entry : movementStepQueries.shipmentsOf(pieces.ref(), pieces.span())) {
             ItemStateRun.Span sent = new ItemStateRun.Span(entry.first(), entry.last());
             if (wanted.test(entry)) {
                 left.forEach(span -> span.and(sent)
@@ -99,7 +99,7 @@ class DeliveryReportRepository {
         return found;
     }
 
-    void insert(DeliveryReport deliveryReport) {
+    void insert(DamagedOrMissingGoodsReport deliveryReport) {
         session.persist(deliveryReport);
     }
 

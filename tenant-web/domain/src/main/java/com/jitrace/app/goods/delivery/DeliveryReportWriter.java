@@ -28,7 +28,7 @@ class DeliveryReportWriter {
     record Said(ItemSet damaged, ItemSet missing, ItemSet comingIn) {}
 
     /** The subjects of the reports; pieces that were not shipped to this organisation become refusals. */
-    record Subjects(List<DeliveryReport.Subject> all, List<MovementRefusal> refusals) {}
+    record Subjects(List<DamagedOrMissingGoodsReport.Subject> all, List<MovementRefusal> refusals) {}
 
     private final OrganisationDirectory organisationDirectory;
     private final ReadModelQueries readModelQueries;
@@ -56,23 +56,27 @@ class DeliveryReportWriter {
     }
 
     Subjects subjects(Set<String> own, Said said) {
-        List<DeliveryReport.Subject> all = new ArrayList<>();
+        List<DamagedOrMissingGoodsReport.Subject> all = new ArrayList<>();
         List<MovementRefusal> refusals = new ArrayList<>();
 
-        ItemSet damaged =
-                said.damaged().without(deliveryReportRepository.reported(DeliveryReport.Kind.DAMAGED, said.damaged()));
-        ItemSet missing =
-                said.missing().without(deliveryReportRepository.reported(DeliveryReport.Kind.MISSING, said.missing()));
+        ItemSet damaged = said.damaged()
+                .without(deliveryReportRepository.reported(DamagedOrMissingGoodsReport.Kind.DAMAGED, said.damaged()));
+        ItemSet missing = said.missing()
+                .without(deliveryReportRepository.reported(DamagedOrMissingGoodsReport.Kind.MISSING, said.missing()));
         ItemSet here = said.comingIn().or(inHand(own, missing));
-        add(own, new Group(DeliveryReport.Kind.DAMAGED, damaged, false), all, refusals);
-        add(own, new Group(DeliveryReport.Kind.MISSING, missing.without(here), false), all, refusals);
-        add(own, new Group(DeliveryReport.Kind.MISSING, missing.and(here), true), all, refusals);
+        add(own, new Group(DamagedOrMissingGoodsReport.Kind.DAMAGED, damaged, false), all, refusals);
+        add(own, new Group(DamagedOrMissingGoodsReport.Kind.MISSING, missing.without(here), false), all, refusals);
+        add(own, new Group(DamagedOrMissingGoodsReport.Kind.MISSING, missing.and(here), true), all, refusals);
         return new Subjects(all, refusals);
     }
 
-    private record Group(DeliveryReport.Kind kind, ItemSet pieces, boolean held) {}
+    private record Group(DamagedOrMissingGoodsReport.Kind kind, ItemSet pieces, boolean held) {}
 
-    private void add(Set<String> own, Group group, List<DeliveryReport.Subject> all, List<MovementRefusal> refusals) {
+    private void add(
+            Set<String> own,
+            Group group,
+            List<DamagedOrMissingGoodsReport.Subject> all,
+            List<MovementRefusal> refusals) {
         for (ItemSet.Stretch stretch : group.pieces().stretches()) {
             List<DeliveryReportRepository.Shipment> shipments = isOurs(own, stretch)
                     ? deliveryReportRepository.shipments(
@@ -89,7 +93,7 @@ class DeliveryReportWriter {
                             shipment -> shipment.pieces().span().first()))
                     .forEach(shipment -> join(
                             all,
-                            new DeliveryReport.Subject(
+                            new DamagedOrMissingGoodsReport.Subject(
                                     group.kind(),
                                     shipment.entry().sender(),
                                     shipment.entry().toParty(),
@@ -99,8 +103,8 @@ class DeliveryReportWriter {
     }
 
     /** Neighbouring cases of one sender are one report. */
-    private static void join(List<DeliveryReport.Subject> all, DeliveryReport.Subject next) {
-        Optional<DeliveryReport.Subject> both =
+    private static void join(List<DamagedOrMissingGoodsReport.Subject> all, DamagedOrMissingGoodsReport.Subject next) {
+        Optional<DamagedOrMissingGoodsReport.Subject> both =
                 all.isEmpty() ? Optional.empty() : all.getLast().and(next);
         both.ifPresentOrElse(joined -> all.set(all.size() - 1, joined), () -> all.add(next));
     }
@@ -138,8 +142,9 @@ class DeliveryReportWriter {
      * @param receipt row of the outbox with which the pieces come in, or 0
      */
     void keep(Subjects subjects, long receipt, long now) {
-        for (DeliveryReport.Subject subject : subjects.all()) {
-            DeliveryReport report = new DeliveryReport(idGenerator.next(), subject, receipt, now);
+        for (DamagedOrMissingGoodsReport.Subject subject : subjects.all()) {
+            DamagedOrMissingGoodsReport report =
+                    new DamagedOrMissingGoodsReport(idGenerator.next(), subject, receipt, now);
             deliveryReportRepository.insert(report);
             eventPublisher.publish(report.change());
         }

@@ -3,8 +3,8 @@ package com.jitrace.app.goods.delivery;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.selection.AccessCheckedCodeResolver;
 import com.jitrace.app.goods.selection.ItemSet;
-import com.jitrace.app.goods.selection.VisibleCodeReader;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -30,7 +30,7 @@ class DeliveryScanResolver {
 
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
-    private final VisibleCodeReader visibleCodeReader;
+    private final AccessCheckedCodeResolver accessCheckedCodeResolver;
     private final UnitLabelRepository unitLabelRepository;
     private final UnitRepository unitRepository;
 
@@ -38,20 +38,20 @@ class DeliveryScanResolver {
     DeliveryScanResolver(
             Databases databases,
             OrganisationDirectory organisationDirectory,
-            VisibleCodeReader visibleCodeReader,
+            AccessCheckedCodeResolver accessCheckedCodeResolver,
             UnitLabelRepository unitLabelRepository,
             UnitRepository unitRepository) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
-        this.visibleCodeReader = visibleCodeReader;
+        this.accessCheckedCodeResolver = accessCheckedCodeResolver;
         this.unitLabelRepository = unitLabelRepository;
         this.unitRepository = unitRepository;
     }
 
     List<DeliveryComparison.Scan> read(OrganisationId self, List<String> typed) {
         List<String> there = typed.stream().filter(text -> !text.isBlank()).toList();
-        Map<String, Code> codes = visibleCodeReader.read(self, there);
-        Map<Code, IssuedItem> located = visibleCodeReader.locate(self, codes.values());
+        Map<String, Code> codes = accessCheckedCodeResolver.read(self, there);
+        Map<Code, IssuedItem> located = accessCheckedCodeResolver.locate(self, codes.values());
         Set<String> own = Set.copyOf(organisationDirectory.partyIds(self));
         return there.stream()
                 .map(text -> {
@@ -76,7 +76,7 @@ class DeliveryScanResolver {
     private ItemSet stretch(OrganisationId self, Matcher named) {
         int first = Integer.parseInt(named.group(2));
         int last = named.group(3) == null ? first : Integer.parseInt(named.group(3));
-        Optional<IssuedBatch> batch = visibleCodeReader.findBatch(self, named.group(1));
+        Optional<IssuedBatch> batch = accessCheckedCodeResolver.findBatch(self, named.group(1));
         return batch.isEmpty() || last < first || last >= batch.get().batchCount()
                 ? ItemSet.NONE
                 : ItemSet.of(named.group(1), first, last);

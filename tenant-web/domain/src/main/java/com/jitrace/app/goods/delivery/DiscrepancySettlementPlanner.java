@@ -11,19 +11,19 @@ import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.MovementStepQueries;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.CancelStatement;
+import com.jitrace.chain.entry.ChainEntryReference;
 import com.jitrace.chain.entry.ChainLimits;
 import com.jitrace.chain.entry.CorrectStatement;
 import com.jitrace.chain.entry.DestroyStatement;
-import com.jitrace.chain.entry.EntryName;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.ReceiveStatement;
@@ -50,20 +50,21 @@ class DiscrepancySettlementPlanner {
      * @param acts those of its statements
      * @param until the last moment at which the chain accepts it, milliseconds since 1970, UTC
      */
-    record Move(SelectionBrandShare share, List<AuthorisedAct> acts, long until, EventRecorder.StatementFactory kind) {
+    record Move(
+            SelectionBrandShare share, List<AuthorisableAct> acts, long until, EventRecorder.StatementFactory kind) {
         /** The act that the authorisation must allow. */
-        AuthorisedAct act() {
+        AuthorisableAct act() {
             return acts.getFirst();
         }
     }
 
     /** Goods for one entry: loose pieces, or a unit. */
-    private record Parcel(ItemSet pieces, String unit, Optional<ItemEvent> shipped, ReportedPieceState state) {}
+    private record Parcel(ItemSet pieces, String unit, Optional<ItemJourneyStep> shipped, ReportedPieceState state) {}
 
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
     private final SelectionResolver resolver;
-    private final PieceGrouper pieceGrouper;
+    private final PieceByBrandGrouper pieceByBrandGrouper;
     private final EventRecorder eventRecorder;
     private final DeliveryReportRepository deliveryReportRepository;
     private final UnitRepository unitRepository;
@@ -74,7 +75,7 @@ class DiscrepancySettlementPlanner {
             Databases databases,
             ReadModelQueries readModelQueries,
             SelectionResolver resolver,
-            PieceGrouper pieceGrouper,
+            PieceByBrandGrouper pieceByBrandGrouper,
             EventRecorder eventRecorder,
             DeliveryReportRepository deliveryReportRepository,
             UnitRepository unitRepository,
@@ -82,7 +83,7 @@ class DiscrepancySettlementPlanner {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.resolver = resolver;
-        this.pieceGrouper = pieceGrouper;
+        this.pieceByBrandGrouper = pieceByBrandGrouper;
         this.eventRecorder = eventRecorder;
         this.deliveryReportRepository = deliveryReportRepository;
         this.unitRepository = unitRepository;
@@ -90,7 +91,11 @@ class DiscrepancySettlementPlanner {
     }
 
     /** The entries for a decision; none when the decision only informs the other side. */
-    List<Move> plan(OrganisationId self, DeliveryReport report, ItemSet pieces, DeliveryDiscrepancyDecision decision) {
+    List<Move> plan(
+            OrganisationId self,
+            DamagedOrMissingGoodsReport report,
+            ItemSet pieces,
+            DeliveryDiscrepancyDecision decision) {
         if (decision == DeliveryDiscrepancyDecision.ASK_BACK || decision == DeliveryDiscrepancyDecision.KEEP) {
             return List.of();
         }
@@ -98,7 +103,7 @@ class DiscrepancySettlementPlanner {
         List<Move> moves = new ArrayList<>();
         for (Parcel parcel : parcels) {
             List<SelectionBrandShare> named = parcel.unit().isEmpty()
-                    ? pieceGrouper.of(self, parcel.pieces())
+                    ? pieceByBrandGrouper.of(self, parcel.pieces())
                     : resolver.resolve(self, new GoodsSelection.OfUnit(parcel.unit()))
                             .shares();
             named.forEach(share -> moves.add(move(share, parcel, report, decision)));
@@ -107,39 +112,42 @@ class DiscrepancySettlementPlanner {
     }
 
     private static Move move(
-            SelectionBrandShare share, Parcel parcel, DeliveryReport report, DeliveryDiscrepancyDecision decision) {
+            SelectionBrandShare share,
+            Parcel parcel,
+            DamagedOrMissingGoodsReport report,
+            DeliveryDiscrepancyDecision decision) {
         String sender = report.subject().sender();
         if (decision == DeliveryDiscrepancyDecision.WRITE_OFF) {
-            boolean missing = report.subject().kind() == DeliveryReport.Kind.MISSING;
+            boolean missing = report.subject().kind() == DamagedOrMissingGoodsReport.Kind.MISSING;
             return always(
                     share,
                     DeliveryDiscrepancyDecision.writeOffAct(report.subject()),
                     (goods, details) -> List.of(
                             missing ? new CancelStatement(goods, details) : new DestroyStatement(goods, details)));
         } else if (parcel.shipped().isPresent()) {
-            ItemEvent entry = parcel.shipped().get();
+            ItemJourneyStep entry = parcel.shipped().get();
             return new Move(
                     share,
-                    List.of(AuthorisedAct.CORRECT),
+                    List.of(AuthorisableAct.CORRECT),
                     entry.blockTime() + ChainLimits.CORRECTION_AGE_MILLIS_MAX - ON_THE_WAY_MILLIS,
-                    (one, details) ->
-                            List.of(new CorrectStatement(one.goods(), EntryName.parse(entry.entry()), details)));
+                    (one, details) -> List.of(
+                            new CorrectStatement(one.goods(), ChainEntryReference.parse(entry.entry()), details)));
         } else if (decision == DeliveryDiscrepancyDecision.TAKE_BACK) {
             return always(
-                    share, AuthorisedAct.RECEIVE, (goods, details) -> List.of(new ReceiveStatement(goods, details)));
+                    share, AuthorisableAct.RECEIVE, (goods, details) -> List.of(new ReceiveStatement(goods, details)));
         }
         return parcel.state() == ReportedPieceState.ON_THE_WAY
                 // the pieces never left the sender, so the record is completed with a receipt and a return shipment
                 ? new Move(
                         share,
-                        List.of(AuthorisedAct.RECEIVE, AuthorisedAct.SHIP),
+                        List.of(AuthorisableAct.RECEIVE, AuthorisableAct.SHIP),
                         Long.MAX_VALUE,
                         (one, details) -> List.of(
                                 new ReceiveStatement(one.goods(), details),
                                 new ShipStatement(one.goods(), sender, details)))
                 : always(
                         share,
-                        AuthorisedAct.SHIP,
+                        AuthorisableAct.SHIP,
                         (goods, details) -> List.of(new ShipStatement(goods, sender, details)));
     }
 
@@ -147,11 +155,12 @@ class DiscrepancySettlementPlanner {
         List<Statement> of(EventGoods goods, EventDetails details);
     }
 
-    private static Move always(SelectionBrandShare share, AuthorisedAct act, Statements statements) {
+    private static Move always(SelectionBrandShare share, AuthorisableAct act, Statements statements) {
         return new Move(share, List.of(act), Long.MAX_VALUE, (one, details) -> statements.of(one.goods(), details));
     }
 
-    private List<Parcel> parcels(DeliveryReport report, ItemSet pieces, DeliveryDiscrepancyDecision decision) {
+    private List<Parcel> parcels(
+            DamagedOrMissingGoodsReport report, ItemSet pieces, DeliveryDiscrepancyDecision decision) {
         Map<String, Parcel> parcels = new TreeMap<>();
         for (ItemSet.Stretch stretch : pieces.stretches()) {
             for (ItemStateRun run : readModelQueries.runs(
@@ -213,14 +222,14 @@ class DiscrepancySettlementPlanner {
 
     /** Whether a shipment is corrected. When it is too late for that, only the receiver can return the goods. */
     static boolean areCorrections(List<Move> moves) {
-        return moves.stream().anyMatch(move -> move.act() == AuthorisedAct.CORRECT);
+        return moves.stream().anyMatch(move -> move.act() == AuthorisableAct.CORRECT);
     }
 
     /** Whether the validators will accept all entries, as far as this organisation knows. */
     boolean areAllowed(List<Move> moves, Optional<PlaceInput> where, long now) {
         return moves.stream()
                 .allMatch(move -> now < move.until()
-                        && pieceGrouper.mayRecord(move.share(), move.act(), lastPlace(move.share(), where)));
+                        && pieceByBrandGrouper.mayRecord(move.share(), move.act(), lastPlace(move.share(), where)));
     }
 
     RecordingResult write(SignedInUser who, List<Move> moves, Optional<PlaceInput> where) {

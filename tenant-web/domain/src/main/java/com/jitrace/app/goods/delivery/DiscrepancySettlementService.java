@@ -52,7 +52,7 @@ public class DiscrepancySettlementService {
     }
 
     private final UnitOfWork unitOfWork;
-    private final ReportedPieceTracker reportedPieceTracker;
+    private final DamagedOrMissingPieceTracker damagedOrMissingPieceTracker;
     private final DiscrepancySettlementPlanner discrepancySettlementPlanner;
     private final MovementRules rules;
     private final EventPublisher eventPublisher;
@@ -61,13 +61,13 @@ public class DiscrepancySettlementService {
     @Inject
     DiscrepancySettlementService(
             UnitOfWork unitOfWork,
-            ReportedPieceTracker reportedPieceTracker,
+            DamagedOrMissingPieceTracker damagedOrMissingPieceTracker,
             DiscrepancySettlementPlanner discrepancySettlementPlanner,
             MovementRules rules,
             EventPublisher eventPublisher,
             DeliveryReportRepository deliveryReportRepository) {
         this.unitOfWork = unitOfWork;
-        this.reportedPieceTracker = reportedPieceTracker;
+        this.damagedOrMissingPieceTracker = damagedOrMissingPieceTracker;
         this.discrepancySettlementPlanner = discrepancySettlementPlanner;
         this.rules = rules;
         this.eventPublisher = eventPublisher;
@@ -89,7 +89,7 @@ public class DiscrepancySettlementService {
     private List<DamagedOrMissingPieces> lines(SignedInUser who, boolean withEnded) {
         OrganisationId self = who.organisation();
         unitOfWork.inDatabaseOf(self, () -> {
-            reportedPieceTracker
+            damagedOrMissingPieceTracker
                     .endWhatEnded(unitOfWork.now())
                     .forEach(report -> eventPublisher.publish(report.change()));
             return true;
@@ -98,7 +98,7 @@ public class DiscrepancySettlementService {
             return Stream.concat(
                             deliveryReportRepository.open().stream(),
                             withEnded ? deliveryReportRepository.ended().stream() : Stream.of())
-                    .flatMap(report -> reportedPieceTracker.lines(who, report).stream())
+                    .flatMap(report -> damagedOrMissingPieceTracker.lines(who, report).stream())
                     .toList();
         });
     }
@@ -112,11 +112,13 @@ public class DiscrepancySettlementService {
     public Settlement settle(String id, DeliveryDiscrepancyDecision decision, Optional<PlaceInput> where) {
         SignedInUser who = unitOfWork.user();
         OrganisationId self = who.organisation();
-        Optional<DeliveryReport> found = unitOfWork.inDatabaseOf(self, () -> deliveryReportRepository.find(id));
+        Optional<DamagedOrMissingGoodsReport> found =
+                unitOfWork.inDatabaseOf(self, () -> deliveryReportRepository.find(id));
         if (found.isEmpty()) {
             return new NotSettled(UNKNOWN);
         }
-        ItemSet pieces = unitOfWork.inDatabaseOf(self, () -> reportedPieceTracker.open(who, found.get(), decision));
+        ItemSet pieces =
+                unitOfWork.inDatabaseOf(self, () -> damagedOrMissingPieceTracker.open(who, found.get(), decision));
         if (pieces.isEmpty()) {
             return new NotSettled("delivery.not-now");
         }
@@ -138,10 +140,11 @@ public class DiscrepancySettlementService {
             Choice choice,
             List<DiscrepancySettlementPlanner.Move> planned,
             Optional<MovementRefusal> refusal) {
-        DeliveryReport report = deliveryReportRepository.find(choice.id()).orElseThrow();
+        DamagedOrMissingGoodsReport report =
+                deliveryReportRepository.find(choice.id()).orElseThrow();
         int items = choice.pieces().count();
         if (choice.decision() == DeliveryDiscrepancyDecision.KEEP) {
-            boolean missing = report.subject().kind() == DeliveryReport.Kind.MISSING;
+            boolean missing = report.subject().kind() == DamagedOrMissingGoodsReport.Kind.MISSING;
             report.end(missing ? ReportedPieceState.TURNED_UP : ReportedPieceState.GOOD_AFTER_ALL, unitOfWork.now());
             eventPublisher.publish(report.change());
             return new Settled(List.of(), choice.decision(), items);

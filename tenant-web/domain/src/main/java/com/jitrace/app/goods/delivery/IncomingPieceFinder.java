@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.delivery;
 
-import com.jitrace.app.goods.custody.RefusedAttemptPublisher;
+import com.jitrace.app.goods.custody.UnheldGoodsAttemptPublisher;
 import com.jitrace.app.goods.despatch.Despatch;
 import com.jitrace.app.goods.despatch.DespatchCountService;
 import com.jitrace.app.goods.recording.PlaceInput;
@@ -12,7 +12,7 @@ import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -24,7 +24,7 @@ class IncomingPieceFinder {
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final ReadModelQueries readModelQueries;
-    private final RefusedAttemptPublisher refusedAttemptPublisher;
+    private final UnheldGoodsAttemptPublisher unheldGoodsAttemptPublisher;
     private final DespatchCountService despatchCountService;
     private final UnitRepository unitRepository;
 
@@ -33,13 +33,13 @@ class IncomingPieceFinder {
             Databases databases,
             OrganisationDirectory organisationDirectory,
             ReadModelQueries readModelQueries,
-            RefusedAttemptPublisher refusedAttemptPublisher,
+            UnheldGoodsAttemptPublisher unheldGoodsAttemptPublisher,
             DespatchCountService despatchCountService,
             UnitRepository unitRepository) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.readModelQueries = readModelQueries;
-        this.refusedAttemptPublisher = refusedAttemptPublisher;
+        this.unheldGoodsAttemptPublisher = unheldGoodsAttemptPublisher;
         this.despatchCountService = despatchCountService;
         this.unitRepository = unitRepository;
     }
@@ -68,8 +68,8 @@ class IncomingPieceFinder {
                 .filter(difference -> difference.kind() == DeliveryComparison.Kind.UNKNOWN)
                 .map(DeliveryComparison.Difference::subject)
                 .toList();
-        refusedAttemptPublisher.note(
-                self, AuthorisedAct.RECEIVE, where.map(PlaceInput::region).orElse(""), comparison.surplus(), unknown);
+        unheldGoodsAttemptPublisher.note(
+                self, AuthorisableAct.RECEIVE, where.map(PlaceInput::region).orElse(""), comparison.surplus(), unknown);
     }
 
     List<DeliveryReceiptPlan.Coming> of(OrganisationId self) {

@@ -22,9 +22,9 @@ public class MissingGoodsQueries {
         return state.status().equals(ItemState.RELEASED)
                 && session
                         .createQuery(
-                                "from DeliveryReport d where d.ref = :ref and d.firstIndex <= :index and d.lastIndex >= :index"
+                                "from DamagedOrMissingGoodsReport d where d.ref = :ref and d.firstIndex <= :index and d.lastIndex >= :index"
                                         + " and d.ended = '' and d.kind = 'MISSING'",
-                                DeliveryReport.class)
+                                DamagedOrMissingGoodsReport.class)
                         .setParameter("ref", ref)
                         .setParameter("index", index)
                         .list()

@@ -12,7 +12,7 @@ import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.ObserveStatement;
 import com.jitrace.chain.entry.ReceiveStatement;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -32,25 +32,29 @@ class ReceiptEntryBuilder {
             List<SelectionBrandShare> arriving, List<SelectionBrandShare> surplus, List<SelectionBrandShare> damaged) {}
 
     private final SelectionResolver resolver;
-    private final PieceGrouper pieceGrouper;
+    private final PieceByBrandGrouper pieceByBrandGrouper;
     private final MovementRules rules;
     private final EventRecorder eventRecorder;
 
     @Inject
     ReceiptEntryBuilder(
-            SelectionResolver resolver, PieceGrouper pieceGrouper, MovementRules rules, EventRecorder eventRecorder) {
+            SelectionResolver resolver,
+            PieceByBrandGrouper pieceByBrandGrouper,
+            MovementRules rules,
+            EventRecorder eventRecorder) {
         this.resolver = resolver;
-        this.pieceGrouper = pieceGrouper;
+        this.pieceByBrandGrouper = pieceByBrandGrouper;
         this.rules = rules;
         this.eventRecorder = eventRecorder;
     }
 
     Counted goods(OrganisationId self, DeliveryReceiptPlan arrival, ItemSet surplus, ItemSet damaged) {
-        return new Counted(arriving(self, arrival), pieceGrouper.of(self, surplus), pieceGrouper.of(self, damaged));
+        return new Counted(
+                arriving(self, arrival), pieceByBrandGrouper.of(self, surplus), pieceByBrandGrouper.of(self, damaged));
     }
 
     private List<SelectionBrandShare> arriving(OrganisationId self, DeliveryReceiptPlan arrival) {
-        List<SelectionBrandShare> arriving = new ArrayList<>(pieceGrouper.of(self, arrival.loose()));
+        List<SelectionBrandShare> arriving = new ArrayList<>(pieceByBrandGrouper.of(self, arrival.loose()));
         arrival.units()
                 .forEach(unit -> arriving.addAll(
                         resolver.resolve(self, new GoodsSelection.OfUnit(unit)).shares()));
@@ -64,13 +68,13 @@ class ReceiptEntryBuilder {
                 : rules.firstRefusals(
                         self,
                         Movement.of(
-                                Movement.Procedure.COUNTED_RECEIPT, AuthorisedAct.RECEIVE, where, goods.arriving()));
+                                Movement.Procedure.COUNTED_RECEIPT, AuthorisableAct.RECEIVE, where, goods.arriving()));
     }
 
     RecordingResult receive(SignedInUser who, Optional<PlaceInput> where, Counted goods) {
         return eventRecorder.write(
                 who,
-                eventRecorder.now(AuthorisedAct.RECEIVE, where),
+                eventRecorder.now(AuthorisableAct.RECEIVE, where),
                 goods.arriving(),
                 (share, details) -> List.of(new ReceiveStatement(share.goods(), details)));
     }
@@ -83,7 +87,7 @@ class ReceiptEntryBuilder {
     /** Marks the pieces as far as the authorisation allows it, and returns the rows of the outbox. */
     List<Long> observeDamage(SignedInUser who, Optional<PlaceInput> where, Counted goods) {
         List<SelectionBrandShare> marked = goods.damaged().stream()
-                .filter(share -> pieceGrouper.mayRecord(share, AuthorisedAct.OBSERVE, where))
+                .filter(share -> pieceByBrandGrouper.mayRecord(share, AuthorisableAct.OBSERVE, where))
                 .toList();
         return observe(who, where, marked, DAMAGED);
     }
@@ -92,7 +96,7 @@ class ReceiptEntryBuilder {
             SignedInUser who, Optional<PlaceInput> where, List<SelectionBrandShare> goods, String kind) {
         RecordingResult observed = eventRecorder.write(
                 who,
-                eventRecorder.now(AuthorisedAct.OBSERVE, where),
+                eventRecorder.now(AuthorisableAct.OBSERVE, where),
                 goods,
                 (share, details) -> List.of(new ObserveStatement(share.goods(), kind, details)));
         return observed instanceof RecordingResult.Waiting waiting ? waiting.outboxIds() : List.of();

@@ -2,12 +2,12 @@ package com.jitrace.app.goods.delivery;
 
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
-import com.jitrace.app.goods.outcome.BlockedGoods;
+import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -35,13 +35,13 @@ class ReportedDamageRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
-        return act == AuthorisedAct.SELL;
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisableAct act) {
+        return act == AuthorisableAct.SELL;
     }
 
     @Override
     public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
-        return BlockedGoods.refusals(databases.readOnly(
+        return MovementObstacle.refusals(databases.readOnly(
                 self,
                 () -> cache.get(ANY_DAMAGE, List.of(), deliveryReportRepository::hasOpenReport)
                         ? damagedPieceFinder.among(movement.shares())

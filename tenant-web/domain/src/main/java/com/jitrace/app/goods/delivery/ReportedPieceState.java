@@ -30,7 +30,7 @@ public enum ReportedPieceState {
     }
 
     /** The state that follows from the record, as far as the asking side may see it. */
-    static ReportedPieceState of(DeliveryReport.Subject subject, ItemState now) {
+    static ReportedPieceState of(DamagedOrMissingGoodsReport.Subject subject, ItemState now) {
         return switch (now.status()) {
             case ItemState.CANCELLED, ItemState.DESTROYED -> WRITTEN_OFF;
             case ItemState.SOLD -> SOLD;
@@ -41,7 +41,7 @@ public enum ReportedPieceState {
         };
     }
 
-    private static ReportedPieceState held(DeliveryReport.Subject subject, ItemState now) {
+    private static ReportedPieceState held(DamagedOrMissingGoodsReport.Subject subject, ItemState now) {
         String addressee = now.addressee();
         if (now.custodian().equals(subject.sender())) {
             return addressee.isEmpty() ? WITH_SENDER : addressee.equals(subject.receiver()) ? ON_THE_WAY : ELSEWHERE;
@@ -50,6 +50,6 @@ public enum ReportedPieceState {
         } else if (!addressee.isEmpty()) {
             return addressee.equals(subject.sender()) ? GOING_BACK : ELSEWHERE;
         }
-        return subject.held() || subject.kind() == DeliveryReport.Kind.DAMAGED ? AT_RECEIVER : TURNED_UP;
+        return subject.held() || subject.kind() == DamagedOrMissingGoodsReport.Kind.DAMAGED ? AT_RECEIVER : TURNED_UP;
     }
 }

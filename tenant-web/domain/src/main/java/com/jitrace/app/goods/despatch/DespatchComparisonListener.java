@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.despatch;
 
-import com.jitrace.app.goods.despatch.LotComparison.LotAmount;
+import com.jitrace.app.goods.despatch.DespatchLotComparison.LotAmount;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.EventPublisher;
@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -30,10 +30,11 @@ import java.util.stream.Stream;
 class DespatchComparisonListener implements DomainEventListener {
     /** @param begun whether any shipment was decided, even one that was refused */
     private record SenderSide(
-            Map<String, String> entries, List<ItemEvent> shipments, List<ItemEvent> later, boolean begun) {}
+            Map<String, String> entries, List<ItemJourneyStep> shipments, List<ItemJourneyStep> later, boolean begun) {}
 
     /** @param recorded counted pieces that have come by any shipment */
-    private record ReceiverSide(DespatchEntity.Count count, List<ItemEvent> later, ItemSet recorded, ItemSet settled) {}
+    private record ReceiverSide(
+            DespatchEntity.Count count, List<ItemJourneyStep> later, ItemSet recorded, ItemSet settled) {}
 
     private record Comparison(
             Despatch despatch,
@@ -75,12 +76,12 @@ class DespatchComparisonListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(DespatchChangedEvent.TYPE);
+        return Set.of(DespatchRecheckDueEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
-        DespatchChangedEvent changed = event.as(DespatchChangedEvent.class);
+        DespatchRecheckDueEvent changed = event.as(DespatchRecheckDueEvent.class);
         databases
                 .inTransaction(organisation, () -> despatchRepository.find(changed.despatch()))
                 .ifPresent(despatch -> {
@@ -103,7 +104,7 @@ class DespatchComparisonListener implements DomainEventListener {
                     } else {
                         databases.inTransaction(partner.organisation(), () -> {
                             eventPublisher.publish(
-                                    new DespatchChangedEvent(despatch.id(), "receiver " + changed.cause()));
+                                    new DespatchRecheckDueEvent(despatch.id(), "receiver " + changed.cause()));
                             return true;
                         });
                     }
@@ -119,8 +120,8 @@ class DespatchComparisonListener implements DomainEventListener {
         }
         Map<String, String> entries = despatchRepository.entries(id);
 
-        List<ItemEvent> shipments = despatchStepQueries.shipments(entries.keySet());
-        if (shipments.stream().map(ItemEvent::entry).distinct().count() < entries.size()) {
+        List<ItemJourneyStep> shipments = despatchStepQueries.shipments(entries.keySet());
+        if (shipments.stream().map(ItemJourneyStep::entry).distinct().count() < entries.size()) {
             throw new IllegalStateException("the read model does not have all shipments of despatch " + id + " yet");
         }
         return Optional.of(new SenderSide(
@@ -158,7 +159,7 @@ class DespatchComparisonListener implements DomainEventListener {
         List<DespatchDifference> differences = new ArrayList<>();
         if (!despatch.lines().isEmpty() && (sent.begun() || count.at() > 0)) {
             List<LotAmount> shipped = lotAmountCounter.of(goods.shipped(), brands);
-            differences.addAll(LotComparison.ofAdvice(lines(despatch, shipped), shipped));
+            differences.addAll(DespatchLotComparison.ofAdvice(lines(despatch, shipped), shipped));
         }
         if (count.at() > 0) {
             ItemSet missing = goods.shipped()
@@ -168,7 +169,7 @@ class DespatchComparisonListener implements DomainEventListener {
             List<LotAmount> surplus = new ArrayList<>(
                     lotAmountCounter.of(count.pieces().without(goods.shipped()).without(received.recorded()), brands));
             surplus.add(LotAmountCounter.unidentified(count.unidentified()));
-            differences.addAll(LotComparison.ofCount(lotAmountCounter.of(missing, brands), surplus));
+            differences.addAll(DespatchLotComparison.ofCount(lotAmountCounter.of(missing, brands), surplus));
         }
         return new Comparison(despatch, sent.entries(), goods.shipped(), count.at(), differences);
     }
@@ -209,7 +210,7 @@ class DespatchComparisonListener implements DomainEventListener {
         if (!locked.compared(comparison.shipped(), comparison.countedAt(), comparison.differences())) {
             return false;
         }
-        eventPublisher.publish(new DespatchComparedEvent(
+        eventPublisher.publish(new DespatchDifferencesChangedEvent(
                 despatch.id(),
                 despatch.name(),
                 before.partner(),

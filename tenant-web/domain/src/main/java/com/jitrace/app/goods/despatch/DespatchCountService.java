@@ -77,6 +77,6 @@ public class DespatchCountService {
     }
 
     private void compareAgain(String despatch) {
-        eventPublisher.publish(new DespatchChangedEvent(despatch, unitOfWork.newId()));
+        eventPublisher.publish(new DespatchRecheckDueEvent(despatch, unitOfWork.newId()));
     }
 }

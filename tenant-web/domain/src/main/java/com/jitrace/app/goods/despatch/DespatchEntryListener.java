@@ -79,6 +79,6 @@ class DespatchEntryListener implements DomainEventListener {
     }
 
     private void publish(List<String> despatches, String cause) {
-        despatches.forEach(id -> eventPublisher.publish(new DespatchChangedEvent(id, cause)));
+        despatches.forEach(id -> eventPublisher.publish(new DespatchRecheckDueEvent(id, cause)));
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.despatch;
 
 import com.jitrace.app.goods.selection.ItemSet;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import java.util.HashSet;
 import java.util.List;
@@ -21,15 +21,15 @@ record DespatchGoodsState(ItemSet shipped, ItemSet accounted) {
      * @param entries the shipments of the despatch
      * @param steps these and the later steps of their items; one that both sides know may come twice
      */
-    static DespatchGoodsState of(Set<String> entries, List<ItemEvent> steps, DespatchEntity.Count count) {
+    static DespatchGoodsState of(Set<String> entries, List<ItemJourneyStep> steps, DespatchEntity.Count count) {
         Set<String> senders = new HashSet<>();
         ItemSet shipped = ItemSet.NONE;
         ItemSet underWay = ItemSet.NONE;
         ItemSet accounted = ItemSet.NONE;
-        Map<Long, List<ItemEvent>> byEntry =
-                steps.stream().collect(Collectors.groupingBy(ItemEvent::leafIndex, TreeMap::new, Collectors.toList()));
-        for (List<ItemEvent> rows : byEntry.values()) {
-            ItemEvent step = rows.getFirst();
+        Map<Long, List<ItemJourneyStep>> byEntry = steps.stream()
+                .collect(Collectors.groupingBy(ItemJourneyStep::leafIndex, TreeMap::new, Collectors.toList()));
+        for (List<ItemJourneyStep> rows : byEntry.values()) {
+            ItemJourneyStep step = rows.getFirst();
             ItemSet named = piecesOf(rows);
             if (entries.contains(step.entry())) {
                 senders.add(step.author());
@@ -51,12 +51,12 @@ record DespatchGoodsState(ItemSet shipped, ItemSet accounted) {
     }
 
     /** A counted case is received as a whole, so its receipt says nothing of the pieces that were not in it. */
-    private static boolean showsArrival(ItemEvent receipt, ItemSet named, DespatchEntity.Count count) {
+    private static boolean showsArrival(ItemJourneyStep receipt, ItemSet named, DespatchEntity.Count count) {
         return receipt.height() > count.height()
                 && (receipt.viaUnit().isEmpty() || named.and(count.pieces()).isEmpty());
     }
 
-    static ItemSet piecesOf(List<ItemEvent> steps) {
+    static ItemSet piecesOf(List<ItemJourneyStep> steps) {
         return ItemSet.of(steps.stream()
                 .map(step -> new ItemSet.Stretch(step.ref(), new ItemStateRun.Span(step.first(), step.last())))
                 .toList());

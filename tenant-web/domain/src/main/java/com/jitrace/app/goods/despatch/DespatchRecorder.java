@@ -118,7 +118,7 @@ public class DespatchRecorder {
         if (addressed.advice().lines().isEmpty()) {
             despatch.announce(List.of());
         }
-        eventPublisher.publish(new DespatchChangedEvent(addressed.id(), unitOfWork.newId()));
+        eventPublisher.publish(new DespatchRecheckDueEvent(addressed.id(), unitOfWork.newId()));
         return addressed.id();
     }
 

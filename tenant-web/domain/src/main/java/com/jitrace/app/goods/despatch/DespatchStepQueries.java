@@ -2,7 +2,7 @@ package com.jitrace.app.goods.despatch;
 
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemQueries;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.MovementStepQueries;
@@ -29,13 +29,14 @@ class DespatchStepQueries {
         this.itemQueries = itemQueries;
     }
 
-    List<ItemEvent> shipments(Set<String> entries) {
+    List<ItemJourneyStep> shipments(Set<String> entries) {
         return movementStepQueries.ofEntries(entries);
     }
 
     /** The later steps that can end these shipments; some may be about other items of their batches. */
-    List<ItemEvent> after(List<ItemEvent> shipments) {
-        long leaf = shipments.stream().mapToLong(ItemEvent::leafIndex).min().orElse(0);
+    List<ItemJourneyStep> after(List<ItemJourneyStep> shipments) {
+        long leaf =
+                shipments.stream().mapToLong(ItemJourneyStep::leafIndex).min().orElse(0);
         return bounds(DespatchGoodsState.piecesOf(shipments)).stream()
                 .flatMap(some -> movementStepQueries.endingShipments(some.ref(), some.span(), leaf).stream())
                 .toList();

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.despatch;
 
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.feature.FeatureUsageProbe;
+import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.schema.DatabaseTable;
 import com.jitrace.app.organisation.schema.TableOwner;
 import jakarta.enterprise.context.Dependent;
@@ -24,7 +24,7 @@ class DespatchTables implements TableOwner {
     }
 
     @Produces
-    static FeatureUse useOfDespatch() {
-        return new FeatureUse(Feature.DESPATCHES, "SELECT 1 FROM despatch");
+    static FeatureUsageProbe useOfDespatch() {
+        return new FeatureUsageProbe(OptionalBrandFeature.DESPATCHES, "SELECT 1 FROM despatch");
     }
 }

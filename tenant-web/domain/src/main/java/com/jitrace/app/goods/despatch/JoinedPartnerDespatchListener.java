@@ -41,7 +41,7 @@ class JoinedPartnerDespatchListener implements DomainEventListener {
         return databases.inTransaction(brand, () -> {
             despatchRepository
                     .idsSentTo(party)
-                    .forEach(id -> eventPublisher.publish(new DespatchChangedEvent(id, "joined")));
+                    .forEach(id -> eventPublisher.publish(new DespatchRecheckDueEvent(id, "joined")));
             return Result.DONE;
         });
     }

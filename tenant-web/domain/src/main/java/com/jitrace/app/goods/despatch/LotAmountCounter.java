@@ -3,7 +3,7 @@ package com.jitrace.app.goods.despatch;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedBatch;
-import com.jitrace.app.goods.despatch.LotComparison.LotAmount;
+import com.jitrace.app.goods.despatch.DespatchLotComparison.LotAmount;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Databases;

@@ -10,11 +10,11 @@ import com.jitrace.chain.entry.CorrectStatement;
 import com.jitrace.chain.entry.DestroyStatement;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.IndexRanges;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.MovementStatement;
 import com.jitrace.chain.entry.ObserveStatement;
 import com.jitrace.chain.entry.OwnershipStatement;
-import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackGoodsStatement;
 import com.jitrace.chain.entry.PackingStatement;
 import com.jitrace.chain.entry.ReceiveStatement;
 import com.jitrace.chain.entry.SellStatement;
@@ -170,7 +170,7 @@ public final class PendingGoodsState {
         }
     }
 
-    private void unsure(ItemName item) {
+    private void unsure(ItemReference item) {
         states.change(
                 List.of(new BatchItems(item.batch(), IndexRanges.of(item.index(), item.index()))),
                 state -> state.withStatus(UNSURE));
@@ -216,10 +216,10 @@ public final class PendingGoodsState {
     }
 
     private void pack(String author, PackingStatement packing) {
-        if (packing instanceof PackStatement && unit(packing.unit()).isEmpty()) {
+        if (packing instanceof PackGoodsStatement && unit(packing.unit()).isEmpty()) {
             units.put(packing.unit(), Optional.of(new UnitState(held(author, ""), "", true)));
         }
-        boolean in = packing instanceof PackStatement;
+        boolean in = packing instanceof PackGoodsStatement;
         ItemState.Custody around =
                 topmost(packing.unit()).map(UnitState::custody).orElse(held(author, ""));
         states.change(

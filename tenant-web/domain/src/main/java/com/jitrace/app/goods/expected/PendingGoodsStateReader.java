@@ -10,7 +10,7 @@ import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.IndexRanges;
-import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackGoodsStatement;
 import com.jitrace.chain.entry.SellStatement;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -161,10 +161,10 @@ public class PendingGoodsStateReader {
     private static Map<String, List<String>> pendingPackings(List<Outbox.OnTheWay> pending) {
         return pending.stream()
                 .flatMap(decision -> decision.statements().stream())
-                .filter(PackStatement.class::isInstance)
-                .map(PackStatement.class::cast)
+                .filter(PackGoodsStatement.class::isInstance)
+                .map(PackGoodsStatement.class::cast)
                 .collect(Collectors.groupingBy(
-                        PackStatement::unit,
+                        PackGoodsStatement::unit,
                         Collectors.flatMapping(pack -> pack.contents().units().stream(), Collectors.toList())));
     }
 

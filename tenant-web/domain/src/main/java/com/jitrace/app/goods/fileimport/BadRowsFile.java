@@ -2,7 +2,7 @@ package com.jitrace.app.goods.fileimport;
 
 import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.organisation.importing.StagedFile;
-import com.jitrace.app.table.CsvLine;
+import com.jitrace.app.table.CsvLineWriter;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.text.Language;
@@ -70,6 +70,6 @@ final class BadRowsFile {
         List<String> cells = new ArrayList<>(row);
         cells.addAll(Collections.nCopies(Math.max(0, table.header().size() - row.size()), ""));
         cells.addAll(List.of(more));
-        return CsvLine.of(cells);
+        return CsvLineWriter.of(cells);
     }
 }

@@ -3,9 +3,9 @@ package com.jitrace.app.goods.fileimport;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.lot.LotDateColumns;
-import com.jitrace.app.goods.movement.step.ImportableAct;
+import com.jitrace.app.goods.movement.step.ImportableMovementKind;
 import com.jitrace.app.goods.selection.SelectedItems;
-import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.ColumnSample;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTable;
@@ -45,33 +45,35 @@ final class MovementColumns {
     private static final List<ImportField> OF_EACH_ACT = List.of(
             field(
                             CODE,
-                            ColumnHeader.CODE,
-                            ColumnHeader.SERIAL,
-                            ColumnHeader.LINK,
-                            ColumnHeader.ITEM,
-                            ColumnHeader.CHILD,
-                            ColumnHeader.SSCC,
-                            ColumnHeader.OTHER_CODE)
+                            ColumnHeaderDictionary.CODE,
+                            ColumnHeaderDictionary.SERIAL,
+                            ColumnHeaderDictionary.LINK,
+                            ColumnHeaderDictionary.ITEM,
+                            ColumnHeaderDictionary.CHILD,
+                            ColumnHeaderDictionary.SSCC,
+                            ColumnHeaderDictionary.OTHER_CODE)
                     .firstWith(MovementColumns::namesGoods),
-            field(REGION, ColumnHeader.REGION),
-            field(CITY, ColumnHeader.CITY).brokenBy(ImportTable::isError),
-            field(COUNTRY, ColumnHeader.COUNTRY),
-            field(AT, ColumnHeader.TIME, ColumnHeader.TIME_OF_SALE)
+            field(REGION, ColumnHeaderDictionary.REGION),
+            field(CITY, ColumnHeaderDictionary.CITY).brokenBy(ImportTable::isError),
+            field(COUNTRY, ColumnHeaderDictionary.COUNTRY),
+            field(AT, ColumnHeaderDictionary.TIME, ColumnHeaderDictionary.TIME_OF_SALE)
                     .firstWith(cell -> !cell.isEmpty() && !isTimeOfDay(cell)),
-            field(STATUS, ColumnHeader.STATUS),
-            field(CANCELLED, ColumnHeader.REJECTED));
+            field(STATUS, ColumnHeaderDictionary.STATUS),
+            field(CANCELLED, ColumnHeaderDictionary.REJECTED));
     private static final ImportField ADDRESSEE = field(
                     TO,
-                    ColumnHeader.ADDRESSEE,
-                    ColumnHeader.PARTNER,
-                    ColumnHeader.SHIP_TO,
-                    ColumnHeader.CUSTOMER,
-                    ColumnHeader.DEALER_NAME,
-                    ColumnHeader.DISTRIBUTOR)
+                    ColumnHeaderDictionary.ADDRESSEE,
+                    ColumnHeaderDictionary.PARTNER,
+                    ColumnHeaderDictionary.SHIP_TO,
+                    ColumnHeaderDictionary.CUSTOMER,
+                    ColumnHeaderDictionary.DEALER_NAME,
+                    ColumnHeaderDictionary.DISTRIBUTOR)
             // that word alone also counts rows
-            .orCalled(ColumnHeader.PARTNER_NUMBER.and(ImportField.spelled("编号").negate()));
-    private static final ImportField TARGET = field(INTO, ColumnHeader.PARENT, ColumnHeader.CASE, ColumnHeader.PALLET);
-    private static final ImportField LOT = field(ReleaseColumns.LOT, ColumnHeader.LOT);
+            .orCalled(ColumnHeaderDictionary.PARTNER_NUMBER.and(
+                    ImportField.spelled("编号").negate()));
+    private static final ImportField TARGET =
+            field(INTO, ColumnHeaderDictionary.PARENT, ColumnHeaderDictionary.CASE, ColumnHeaderDictionary.PALLET);
+    private static final ImportField LOT = field(ReleaseColumns.LOT, ColumnHeaderDictionary.LOT);
 
     /** Order and despatch numbers do not mark the header, because they may appear in a title above it. */
     static final ImportTableLimits KIND = new ImportTableLimits(
@@ -85,7 +87,7 @@ final class MovementColumns {
     private MovementColumns() {}
 
     /** The error of a formula is a fault of its row only, so that the row can be left out. */
-    static ImportField field(String id, ColumnHeader... headers) {
+    static ImportField field(String id, ColumnHeaderDictionary... headers) {
         return ImportField.of(
                         id,
                         BilingualText.of("table.field." + id),
@@ -96,23 +98,25 @@ final class MovementColumns {
                 .brokenBy(ImportTable.NOT_COMPUTED::equals);
     }
 
-    static List<ImportField> of(ImportableAct act, ImportTable table) {
+    static List<ImportField> of(ImportableMovementKind act, ImportTable table) {
         List<ImportField> fields = new ArrayList<>(OF_EACH_ACT);
-        if (act != ImportableAct.PACK && listsUnits(table)) {
+        if (act != ImportableMovementKind.PACK && listsUnits(table)) {
             // a warehouse's list has only the numbers of cases or pallets
-            ImportField ofUnits = field(CODE, ColumnHeader.CASE, ColumnHeader.PALLET);
+            ImportField ofUnits = field(CODE, ColumnHeaderDictionary.CASE, ColumnHeaderDictionary.PALLET);
             fields.set(0, ofUnits.orCalled(header -> isBarcodeOfItems(table, header)));
         }
         if (isDeliveryListOfErp(act, table)) {
             fields.replaceAll(field -> field.id().equals(AT)
-                    ? field.orCalled(ColumnHeader.TIME_OF_SHIPMENT).orCalled(ColumnHeader.DOCUMENT_DATE)
+                    ? field.orCalled(ColumnHeaderDictionary.TIME_OF_SHIPMENT)
+                            .orCalled(ColumnHeaderDictionary.DOCUMENT_DATE)
                     : field);
         }
         if (IntStream.range(0, table.header().size())
-                .anyMatch(column ->
-                        ColumnHeader.TIME.or(ColumnHeader.TIME_OF_SALE).test(table.name(column))
-                                && table.cells(column).anyMatch(MovementColumns::isTimeOfDay))) {
-            fields.add(field(TIME_OF_DAY, ColumnHeader.TIME, ColumnHeader.TIME_OF_SALE)
+                .anyMatch(column -> ColumnHeaderDictionary.TIME
+                                .or(ColumnHeaderDictionary.TIME_OF_SALE)
+                                .test(table.name(column))
+                        && table.cells(column).anyMatch(MovementColumns::isTimeOfDay))) {
+            fields.add(field(TIME_OF_DAY, ColumnHeaderDictionary.TIME, ColumnHeaderDictionary.TIME_OF_SALE)
                     .firstWith(MovementColumns::isTimeOfDay));
         }
         fields.addAll(
@@ -120,19 +124,19 @@ final class MovementColumns {
                     case SHIP, PARTNER_TRANSFER ->
                         List.of(
                                 ADDRESSEE,
-                                field(ORDER, ColumnHeader.ORDER).brokenBy(cell -> false),
-                                field(DESPATCH, ColumnHeader.DESPATCH, ColumnHeader.DOCUMENT_NUMBER)
+                                field(ORDER, ColumnHeaderDictionary.ORDER).brokenBy(cell -> false),
+                                field(DESPATCH, ColumnHeaderDictionary.DESPATCH, ColumnHeaderDictionary.DOCUMENT_NUMBER)
                                         .brokenBy(cell -> false));
                     case PACK -> List.of(TARGET);
                     case RELEASE ->
                         Stream.concat(Stream.of(LOT), LotDateColumns.FIELDS.stream())
                                 .toList();
                     case SELL, RETURN, PARTNER_SALE -> TillExportColumns.FIELDS;
-                    case STEP -> List.of(field(STEP, ColumnHeader.STEP));
+                    case STEP -> List.of(field(STEP, ColumnHeaderDictionary.STEP));
                     case RECEIVE, PARTNER_RETURN -> List.<ImportField>of();
                 });
         fields.add(RowGtinAndLotValidator.GTIN);
-        if (act != ImportableAct.RELEASE) {
+        if (act != ImportableMovementKind.RELEASE) {
             fields.add(LOT.brokenBy(cell -> false));
         }
         return fields;
@@ -140,17 +144,18 @@ final class MovementColumns {
 
     /** ERPs also call the code of an item its barcode. */
     private static boolean isBarcodeOfItems(ImportTable table, String header) {
-        return ColumnHeader.GTIN.test(header)
+        return ColumnHeaderDictionary.GTIN.test(header)
                 && table.cells(table.header().indexOf(header))
                         .anyMatch(cell -> !cell.isEmpty() && Gtin.read(cell).isEmpty());
     }
 
     /** The day of a document is often not that of its movement, so programs that name the receiver in JiTrace's words must match it. */
-    private static boolean isDeliveryListOfErp(ImportableAct act, ImportTable table) {
-        return (act == ImportableAct.SHIP || act == ImportableAct.PARTNER_TRANSFER)
+    private static boolean isDeliveryListOfErp(ImportableMovementKind act, ImportTable table) {
+        return (act == ImportableMovementKind.SHIP || act == ImportableMovementKind.PARTNER_TRANSFER)
                 && table.header().stream()
-                        .noneMatch(
-                                ColumnHeader.ADDRESSEE.or(ColumnHeader.PARTNER).or(ColumnHeader.SHIP_TO));
+                        .noneMatch(ColumnHeaderDictionary.ADDRESSEE
+                                .or(ColumnHeaderDictionary.PARTNER)
+                                .or(ColumnHeaderDictionary.SHIP_TO));
     }
 
     /** Beside the numbers of cases, 物流码 is also what a carrier calls its parcel. */
@@ -158,9 +163,9 @@ final class MovementColumns {
         List<Integer> ofItems = columns(table, OF_EACH_ACT.getFirst()::isCalled);
         return ofItems.isEmpty()
                 || (ofItems.stream()
-                                .allMatch(column -> ColumnHeader.ranksLast(table.name(column))
+                                .allMatch(column -> ColumnHeaderDictionary.ranksLast(table.name(column))
                                         && table.cells(column).noneMatch(MovementColumns::namesGoods))
-                        && columns(table, ColumnHeader.CASE.or(ColumnHeader.PALLET)).stream()
+                        && columns(table, ColumnHeaderDictionary.CASE.or(ColumnHeaderDictionary.PALLET)).stream()
                                 .anyMatch(
                                         column -> ColumnSample.of(table, column).tellsRowsApart()));
     }
@@ -173,7 +178,7 @@ final class MovementColumns {
     }
 
     /** Goods come back because they are cancelled, rejected or expired, and a pack's step may be about any of that. */
-    static Set<VoidedRowMark> marks(ImportableAct act) {
+    static Set<VoidedRowMark> marks(ImportableMovementKind act) {
         return switch (act) {
             case RETURN, PARTNER_RETURN, STEP -> Set.of(VoidedRowMark.VOIDED);
             case RECEIVE -> Set.of(VoidedRowMark.VOIDED, VoidedRowMark.CANCELLED, VoidedRowMark.NEGATIVE);

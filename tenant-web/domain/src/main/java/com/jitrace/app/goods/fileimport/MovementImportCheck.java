@@ -5,22 +5,22 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
-import com.jitrace.app.goods.movement.step.ImportableAct;
+import com.jitrace.app.goods.movement.step.ImportableMovementKind;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.movement.step.MovementStep;
-import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.SelectedItems;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
-import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.MappedTable.FieldRow;
-import com.jitrace.app.table.RowStatus;
+import com.jitrace.app.table.StatusColumnValue;
 import com.jitrace.app.text.LocalisableMessage;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -38,7 +38,8 @@ import java.util.stream.Stream;
 final class MovementImportCheck {
     private static final int SUGGESTED_CODES_MAX = 200;
     /** The other acts can name a case or pallet instead of an item. */
-    private static final Set<ImportableAct> OF_ITEMS = Set.of(ImportableAct.RELEASE, ImportableAct.RETURN);
+    private static final Set<ImportableMovementKind> OF_ITEMS =
+            Set.of(ImportableMovementKind.RELEASE, ImportableMovementKind.RETURN);
 
     private static final Pattern PARTY = Pattern.compile("[0-9a-f]{32}");
 
@@ -66,7 +67,7 @@ final class MovementImportCheck {
     }
 
     private final ImportFileCheck check;
-    private final ImportableAct act;
+    private final ImportableMovementKind act;
     private final String header;
     private final CodeTable codes;
     private final PartnerTable partners;
@@ -90,8 +91,9 @@ final class MovementImportCheck {
         this.releases = new ReleaseColumns(check);
         this.till = TillExportColumns.of(check.file(), act);
         this.dealerColumn = check.file()
-                .undecided(ColumnHeader.DEALER_NAME.or(ColumnHeader.DISTRIBUTOR))
-                .filter(column -> ColumnHeader.CUSTOMER.test(check.file().header(MovementColumns.TO)))
+                .undecided(ColumnHeaderDictionary.DEALER_NAME.or(ColumnHeaderDictionary.DISTRIBUTOR))
+                .filter(column ->
+                        ColumnHeaderDictionary.CUSTOMER.test(check.file().header(MovementColumns.TO)))
                 .findFirst();
     }
 
@@ -125,9 +127,9 @@ final class MovementImportCheck {
             check.progress(at);
             FieldRow row = rows.get(at);
             Optional<GoodsSelection.Found> goods = goods(row, labels.get(at), located);
-            Optional<PlaceInput> where = placeAndTime.where(row, act.act() == AuthorisedAct.SELL);
+            Optional<PlaceInput> where = placeAndTime.where(row, act.act() == AuthorisableAct.SELL);
             Optional<Long> time = placeAndTime.at(row);
-            StepAction action = action(row, labels.get(at), goods);
+            MovementAction action = action(row, labels.get(at), goods);
             if (!check.hasFault(row.line())) {
                 steps.add(new MovementStep(
                         row.line(), action, goods.orElseThrow(), where, time, PackValueColumns.in(row)));
@@ -160,9 +162,9 @@ final class MovementImportCheck {
     private boolean isMeant(FieldRow row) {
         Optional<FieldFault> fault = row.isWhole()
                 ? till.fault(row)
-                        .or(() -> ofStatus(row, MovementColumns.CANCELLED, RowStatus::ofFlag))
-                        .or(() -> ofStatus(row, MovementColumns.STATUS, RowStatus::of))
-                : Optional.of(MovementProblem.CELLS
+                        .or(() -> ofStatus(row, MovementColumns.CANCELLED, StatusColumnValue::ofFlag))
+                        .or(() -> ofStatus(row, MovementColumns.STATUS, StatusColumnValue::of))
+                : Optional.of(MovementImportFaultCode.CELLS
                         .in(row, "")
                         .withValue(String.join(",", row.cells()))
                         .withSuggestion(header));
@@ -171,13 +173,15 @@ final class MovementImportCheck {
     }
 
     /** For a return, "damaged" or "cancelled" is its reason. */
-    private Optional<FieldFault> ofStatus(FieldRow row, String field, Function<String, RowStatus> statuses) {
+    private Optional<FieldFault> ofStatus(FieldRow row, String field, Function<String, StatusColumnValue> statuses) {
         String typed = row.text(field);
-        RowStatus status = typed.isEmpty() ? RowStatus.GOOD : statuses.apply(typed);
-        if (status == RowStatus.BAD && act != ImportableAct.RETURN && act != ImportableAct.PARTNER_RETURN) {
-            return Optional.of(MovementProblem.STATUS.in(row, field));
+        StatusColumnValue status = typed.isEmpty() ? StatusColumnValue.GOOD : statuses.apply(typed);
+        if (status == StatusColumnValue.BAD
+                && act != ImportableMovementKind.RETURN
+                && act != ImportableMovementKind.PARTNER_RETURN) {
+            return Optional.of(MovementImportFaultCode.STATUS.in(row, field));
         }
-        if (status != RowStatus.GOOD && !check.hasFault(row.line())) {
+        if (status != StatusColumnValue.GOOD && !check.hasFault(row.line())) {
             check.note(LocalisableMessage.of("table.status-taken", typed));
         }
         return Optional.empty();
@@ -194,17 +198,17 @@ final class MovementImportCheck {
         if (byGtin.isEmpty() && ambiguous.contains(typed)) {
             check.fault(row.fault(MovementColumns.CODE, "capture.ambiguous").withCode("CODE_AMBIGUOUS"));
         } else if (code.isEmpty() && inOtherCase.containsKey(typed)) {
-            check.fault(MovementProblem.inOtherCase(row, inOtherCase.get(typed)));
+            check.fault(MovementImportFaultCode.inOtherCase(row, inOtherCase.get(typed)));
         } else if (code.isEmpty()) {
             check.fault(
                     typed.isEmpty()
-                            ? MovementProblem.CODE_MISSING.in(row, MovementColumns.CODE)
-                            : MovementProblem.mistyped(
+                            ? MovementImportFaultCode.CODE_MISSING.in(row, MovementColumns.CODE)
+                            : MovementImportFaultCode.mistyped(
                                     row,
                                     nearestCode(typed),
                                     suggestedCodes <= SUGGESTED_CODES_MAX && codes.hasBatch(label.serial())));
         } else if (isFirst(row, code.get().value()) && !located.containsKey(code.get())) {
-            check.fault(MovementProblem.CODE_UNKNOWN.in(row, MovementColumns.CODE));
+            check.fault(MovementImportFaultCode.CODE_UNKNOWN.in(row, MovementColumns.CODE));
         }
         Optional<IssuedItem> item = code.map(located::get);
         item.filter(any -> byGtin.isEmpty())
@@ -220,7 +224,7 @@ final class MovementImportCheck {
     private boolean isFirst(FieldRow row, String named) {
         Integer earlier = firstLines.putIfAbsent(named, row.line());
         if (earlier != null) {
-            check.fault(MovementProblem.CODE_TWICE
+            check.fault(MovementImportFaultCode.CODE_TWICE
                     .in(row, MovementColumns.CODE, earlier)
                     .withSuggestion(String.valueOf(check.file().table().row(earlier))));
         }
@@ -232,20 +236,22 @@ final class MovementImportCheck {
         return near.size() == 1 ? near.getFirst().value() : "";
     }
 
-    private StepAction action(FieldRow row, ScannedLabelText label, Optional<GoodsSelection.Found> goods) {
+    private MovementAction action(FieldRow row, ScannedLabelText label, Optional<GoodsSelection.Found> goods) {
         return switch (act) {
             case RELEASE ->
-                releases.read(row, label, fault -> check.fault(fault.withCode(MovementProblem.codeOf(fault.code()))));
-            case PACK -> StepAction.Pack.into(into(row));
+                releases.read(
+                        row, label, fault -> check.fault(fault.withCode(MovementImportFaultCode.codeOf(fault.code()))));
+            case PACK -> MovementAction.Pack.into(into(row));
             case SHIP, PARTNER_TRANSFER ->
-                new StepAction.Ship(
+                new MovementAction.Ship(
                         goods.flatMap(found -> to(row, found)).orElse(""),
                         DespatchAdvice.of(number(row, MovementColumns.ORDER), number(row, MovementColumns.DESPATCH)),
                         act.isForPartner());
-            case RECEIVE, PARTNER_RETURN -> new StepAction.Receive(act.isForPartner());
-            case SELL, PARTNER_SALE -> new StepAction.Sell(act.isForPartner());
-            case RETURN -> new StepAction.Return();
-            case STEP -> new StepAction.PackStep(row.text(MovementColumns.STEP).toLowerCase(Locale.ROOT));
+            case RECEIVE, PARTNER_RETURN -> new MovementAction.Receive(act.isForPartner());
+            case SELL, PARTNER_SALE -> new MovementAction.Sell(act.isForPartner());
+            case RETURN -> new MovementAction.Return();
+            case STEP ->
+                new MovementAction.PackStep(row.text(MovementColumns.STEP).toLowerCase(Locale.ROOT));
         };
     }
 
@@ -255,7 +261,7 @@ final class MovementImportCheck {
                 .or(() -> partners.party(goods, row.text(MovementColumns.TO)))
                 .or(() -> dealer(row, goods));
         if (party.isEmpty()) {
-            check.fault(MovementProblem.addressee(row));
+            check.fault(MovementImportFaultCode.addressee(row));
         }
         return party;
     }
@@ -288,7 +294,7 @@ final class MovementImportCheck {
     private String into(FieldRow row) {
         if (!SelectedItems.isUnit(row.text(MovementColumns.INTO))
                 && !UnitNumber.isOwn(row.text(MovementColumns.INTO))) {
-            check.fault(MovementProblem.INTO.in(row, MovementColumns.INTO));
+            check.fault(MovementImportFaultCode.INTO.in(row, MovementColumns.INTO));
         }
         return unit(row.text(MovementColumns.INTO));
     }

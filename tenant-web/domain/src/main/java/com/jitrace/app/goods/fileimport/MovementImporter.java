@@ -9,12 +9,12 @@ import com.jitrace.app.goods.media.UploadedZipRepository;
 import com.jitrace.app.goods.movement.MovementRoles;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.ValidatedSteps;
-import com.jitrace.app.goods.movement.step.ImportableAct;
+import com.jitrace.app.goods.movement.step.ImportableMovementKind;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.movement.step.MovementStep;
-import com.jitrace.app.goods.movement.step.StepAction;
-import com.jitrace.app.goods.recording.GateOnlyProducts;
+import com.jitrace.app.goods.recording.GateRequiredProducts;
+import com.jitrace.app.goods.selection.AccessCheckedCodeResolver;
 import com.jitrace.app.goods.selection.GoodsSelection;
-import com.jitrace.app.goods.selection.VisibleCodeReader;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
@@ -45,15 +45,15 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class MovementImporter implements Importer {
     public static final String KIND = "movements";
-    /** The option with a written {@link ImportableAct}. */
+    /** The option with a written {@link ImportableMovementKind}. */
     public static final String ACT = "act";
 
     private static final String ZONE = "zone";
     private static final Pattern BATCH_REF = Pattern.compile("[0-9A-Z]{5}");
 
     private final UnitOfWork unitOfWork;
-    private final VisibleCodeReader visibleCodeReader;
-    private final AddresseeFinder addresseeFinder;
+    private final AccessCheckedCodeResolver accessCheckedCodeResolver;
+    private final ShipmentAddresseeFinder shipmentAddresseeFinder;
     private final MovementService movementService;
     private final LotRepository lotRepository;
     private final PackStepService packStepService;
@@ -64,8 +64,8 @@ public class MovementImporter implements Importer {
     @Inject
     MovementImporter(
             UnitOfWork unitOfWork,
-            VisibleCodeReader visibleCodeReader,
-            AddresseeFinder addresseeFinder,
+            AccessCheckedCodeResolver accessCheckedCodeResolver,
+            ShipmentAddresseeFinder shipmentAddresseeFinder,
             MovementService movementService,
             LotRepository lotRepository,
             PackStepService packStepService,
@@ -73,8 +73,8 @@ public class MovementImporter implements Importer {
             UploadedZipRepository uploadedZipRepository,
             MovementRoles movementRoles) {
         this.unitOfWork = unitOfWork;
-        this.visibleCodeReader = visibleCodeReader;
-        this.addresseeFinder = addresseeFinder;
+        this.accessCheckedCodeResolver = accessCheckedCodeResolver;
+        this.shipmentAddresseeFinder = shipmentAddresseeFinder;
         this.movementService = movementService;
         this.lotRepository = lotRepository;
         this.packStepService = packStepService;
@@ -88,8 +88,8 @@ public class MovementImporter implements Importer {
         return ImportOptions.of(ACT, act).with(ZONE, zone.getId());
     }
 
-    static ImportableAct act(ImportOptions options) {
-        return ImportableAct.read(options.text(ACT)).orElseThrow();
+    static ImportableMovementKind act(ImportOptions options) {
+        return ImportableMovementKind.read(options.text(ACT)).orElseThrow();
     }
 
     static ZoneId zone(ImportOptions options) {
@@ -113,11 +113,11 @@ public class MovementImporter implements Importer {
 
     /** Those that the user's roles allow. */
     public List<String> actsOf(UnitOfWork unitOfWork) {
-        return Stream.of(ImportableAct.values())
+        return Stream.of(ImportableMovementKind.values())
                 .filter(one -> one.isForPartner()
                         ? MovementRoles.allowForPartners(unitOfWork)
                         : movementRoles.allow(one.act()))
-                .map(ImportableAct::written)
+                .map(ImportableMovementKind::written)
                 .toList();
     }
 
@@ -130,8 +130,8 @@ public class MovementImporter implements Importer {
     @Override
     public Optional<FieldFault> commonCause(List<FieldFault> faults) {
         List<String> codes = faults.stream().map(FieldFault::code).distinct().toList();
-        return Stream.of(GateOnlyProducts.ONLY_AT_GATE, "partners.not-for-shipping", "partners.may-not-receive")
-                .filter(key -> codes.equals(List.of(MovementProblem.codeOf(key))))
+        return Stream.of(GateRequiredProducts.ONLY_AT_GATE, "partners.not-for-shipping", "partners.may-not-receive")
+                .filter(key -> codes.equals(List.of(MovementImportFaultCode.codeOf(key))))
                 .findFirst()
                 .map(key -> FieldFault.of("", key));
     }
@@ -166,54 +166,58 @@ public class MovementImporter implements Importer {
     public Writer check(ImportFileCheck check) {
         OrganisationId self = unitOfWork.user().organisation();
         List<MovementStep> read = PackValueColumns.withFiles(
-                new MovementImportCheck(check, unitOfWork.now(), issued(self), addresseeFinder.of(self)).steps(),
+                new MovementImportCheck(check, unitOfWork.now(), issued(self), shipmentAddresseeFinder.of(self))
+                        .steps(),
                 check,
                 packStepService.packsForFiles(),
                 UploadedZip.of(
                         uploadedZipRepository, unitOfWork, check.options().text(UploadedZip.OPTION)));
         RowLotValidator stated = new RowLotValidator(unitOfWork, lotRepository);
         for (MovementStep step : read) {
-            if (step.action() instanceof StepAction.Release release
+            if (step.action() instanceof MovementAction.Release release
                     && step.goods() instanceof GoodsSelection.Found found) {
                 stated.add(found.items().getFirst().productId(), release)
-                        .ifPresent(fault -> check.fault(fault.withCode(MovementProblem.codeOf(fault.code()))
+                        .ifPresent(fault -> check.fault(fault.withCode(MovementImportFaultCode.codeOf(fault.code()))
                                 .inLine(step.row())));
             }
         }
         RowGtinAndLotValidator.checkLots(itemLotQueries, check, read);
         ValidatedSteps steps = movementService.check(MovementStep.innermostFirst(
                 read.stream().filter(step -> !check.hasFault(step.row())).toList()));
-        new ImportStepReporter(check, addresseeFinder.names(self)).add(steps);
-        return run -> movementService.record(steps, write -> run.whole(() -> ImportStepReporter.outcome(write.get())));
+        new MovementImportOutcomeReporter(check, shipmentAddresseeFinder.names(self)).add(steps);
+        return run -> movementService.record(
+                steps, write -> run.whole(() -> MovementImportOutcomeReporter.outcome(write.get())));
     }
 
     private MovementImportCheck.CodeTable issued(OrganisationId self) {
         return new MovementImportCheck.CodeTable() {
             @Override
             public Map<String, String> translate(List<String> texts) {
-                return visibleCodeReader.translate(self, texts);
+                return accessCheckedCodeResolver.translate(self, texts);
             }
 
             @Override
             public Set<String> ambiguous(List<String> texts) {
-                return visibleCodeReader.ambiguous(self, texts);
+                return accessCheckedCodeResolver.ambiguous(self, texts);
             }
 
             @Override
             public Map<Code, IssuedItem> locate(List<Code> codes) {
-                return visibleCodeReader.locate(self, codes);
+                return accessCheckedCodeResolver.locate(self, codes);
             }
 
             @Override
             public List<Code> nearest(String mistyped) {
-                return visibleCodeReader.nearest(self, mistyped);
+                return accessCheckedCodeResolver.nearest(self, mistyped);
             }
 
             @Override
             public boolean hasBatch(String text) {
                 Matcher ref = BATCH_REF.matcher(text.toUpperCase(Locale.ROOT));
                 return ref.lookingAt()
-                        && visibleCodeReader.findBatch(self, ref.group()).isPresent();
+                        && accessCheckedCodeResolver
+                                .findBatch(self, ref.group())
+                                .isPresent();
             }
         };
     }

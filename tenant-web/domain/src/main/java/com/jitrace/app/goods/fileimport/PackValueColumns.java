@@ -4,7 +4,7 @@ import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.extension.PackField;
 import com.jitrace.app.extension.PackFieldSet;
 import com.jitrace.app.goods.media.UploadedZip;
-import com.jitrace.app.goods.movement.step.ImportableAct;
+import com.jitrace.app.goods.movement.step.ImportableMovementKind;
 import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.table.FieldFault;
@@ -26,7 +26,7 @@ final class PackValueColumns {
     private PackValueColumns() {}
 
     /** All that the act can have, so that a column with another header can be matched to one. */
-    static List<ImportField> of(List<String> header, List<PackDescription> packs, ImportableAct act) {
+    static List<ImportField> of(List<String> header, List<PackDescription> packs, ImportableMovementKind act) {
         Map<String, BilingualText> labels = new LinkedHashMap<>();
         packs.stream()
                 .flatMap(pack -> ofSteps(pack, act))
@@ -54,8 +54,8 @@ final class PackValueColumns {
         return SpellingNormaliser.plain(header).toLowerCase(Locale.ROOT);
     }
 
-    private static Stream<PackFieldSet> ofSteps(PackDescription pack, ImportableAct act) {
-        return act == ImportableAct.STEP
+    private static Stream<PackFieldSet> ofSteps(PackDescription pack, ImportableMovementKind act) {
+        return act == ImportableMovementKind.STEP
                 ? pack.businessSteps().stream().map(step -> new PackFieldSet(pack, step.attributes()))
                 : Stream.of(pack.stepFields(act.act().written()));
     }

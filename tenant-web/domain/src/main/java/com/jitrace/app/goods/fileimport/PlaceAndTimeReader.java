@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.fileimport;
 
 import com.jitrace.app.geo.UnresolvedPlaceInput;
-import com.jitrace.app.goods.movement.step.EventTime;
-import com.jitrace.app.goods.movement.step.ImportableAct;
+import com.jitrace.app.goods.movement.step.ImportableMovementKind;
+import com.jitrace.app.goods.movement.step.MovementTimeLimits;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.table.MappedTable.FieldRow;
@@ -34,8 +34,9 @@ final class PlaceAndTimeReader {
         String city = row.text(MovementColumns.CITY);
         if (city.length() > CITY_CHARACTERS_MAX) {
             city = city.substring(0, CITY_CHARACTERS_MAX);
-            check.fault(
-                    MovementProblem.CITY_TOO_LONG.in(row, MovementColumns.CITY).withSuggestion(city));
+            check.fault(MovementImportFaultCode.CITY_TOO_LONG
+                    .in(row, MovementColumns.CITY)
+                    .withSuggestion(city));
         }
         // a country alone may be that of the receiver or of the origin
         boolean placed =
@@ -44,8 +45,9 @@ final class PlaceAndTimeReader {
                 row.text(MovementColumns.REGION), city, placed ? row.text(MovementColumns.COUNTRY) : "");
         Optional<PlaceInput> place = places.computeIfAbsent(typed, PlaceInput::read);
         if (place.isEmpty() && (required || !typed.region().isEmpty())) {
-            MovementProblem problem =
-                    typed.region().isEmpty() ? MovementProblem.REGION_MISSING : MovementProblem.REGION_UNKNOWN;
+            MovementImportFaultCode problem = typed.region().isEmpty()
+                    ? MovementImportFaultCode.REGION_MISSING
+                    : MovementImportFaultCode.REGION_UNKNOWN;
             check.fault(problem.in(row, MovementColumns.REGION).withSuggestion(candidates(typed)));
         } else if (place.isEmpty() && !city.isEmpty()) {
             check.noteOnce(LocalisableMessage.of("table.unplaced", city));
@@ -68,16 +70,17 @@ final class PlaceAndTimeReader {
         if (typed.isEmpty()) {
             return Optional.empty();
         }
-        List<Long> meanings = EventTime.meanings(typed, zone, now);
-        Optional<Long> recent =
-                meanings.stream().filter(time -> EventTime.isRecent(time, now)).findFirst();
-        if (recent.isEmpty() && MovementImporter.act(check.options()) == ImportableAct.PARTNER_SALE) {
+        List<Long> meanings = MovementTimeLimits.meanings(typed, zone, now);
+        Optional<Long> recent = meanings.stream()
+                .filter(time -> MovementTimeLimits.isRecent(time, now))
+                .findFirst();
+        if (recent.isEmpty() && MovementImporter.act(check.options()) == ImportableMovementKind.PARTNER_SALE) {
             // the engine checks its age; a day like 3/4/2027 must be written clearly
             return Optional.of(meanings)
                     .filter(all -> all.size() == 1)
                     .map(List::getFirst)
                     .or(() -> {
-                        check.fault(MovementProblem.TIME_FORM
+                        check.fault(MovementImportFaultCode.TIME_FORM
                                 .in(row, MovementColumns.AT)
                                 .withValue(typed));
                         return Optional.empty();
@@ -85,7 +88,8 @@ final class PlaceAndTimeReader {
         }
         if (recent.isEmpty()) {
             // no suggestion: a program that took it would record another day
-            MovementProblem problem = meanings.isEmpty() ? MovementProblem.TIME_FORM : MovementProblem.TIME_WINDOW;
+            MovementImportFaultCode problem =
+                    meanings.isEmpty() ? MovementImportFaultCode.TIME_FORM : MovementImportFaultCode.TIME_WINDOW;
             check.fault(problem.in(row, MovementColumns.AT, zone.getId()).withValue(typed));
         }
         return recent;

@@ -6,7 +6,7 @@ import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotForm;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.step.LabelLotDateReader;
-import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.table.FieldFault;
@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 public final class ReleaseColumns {
     public static final String LOT = "lot";
 
-    private record Reading(StepAction.Release release, List<FieldFault> faults) {}
+    private record Reading(MovementAction.Release release, List<FieldFault> faults) {}
 
     private final LotDateColumns days;
     private final Map<List<String>, Reading> readings = new HashMap<>();
@@ -31,7 +31,7 @@ public final class ReleaseColumns {
         days = new LotDateColumns(check);
     }
 
-    public StepAction.Release read(FieldRow row, ScannedLabelText label, Consumer<FieldFault> faults) {
+    public MovementAction.Release read(FieldRow row, ScannedLabelText label, Consumer<FieldFault> faults) {
         Reading reading = readings.computeIfAbsent(
                 List.of(
                         row.text(LOT),
@@ -49,8 +49,8 @@ public final class ReleaseColumns {
 
     private Reading read(FieldRow row, ScannedLabelText label) {
         List<FieldFault> faults = new ArrayList<>();
-        StepAction.Release release = LabelLotDateReader.of(
-                StepAction.Release.of(row.text(LOT), days.days(row, faults::add)),
+        MovementAction.Release release = LabelLotDateReader.of(
+                MovementAction.Release.of(row.text(LOT), days.days(row, faults::add)),
                 label,
                 refusal -> faults.add(FieldFault.worded(LOT, refusal.code(), refusal::sentence)));
         if (release.lot()
@@ -64,7 +64,7 @@ public final class ReleaseColumns {
         return new Reading(release, faults);
     }
 
-    public static ImportRowChange describe(ImportRowChange change, StepAction.Release release) {
+    public static ImportRowChange describe(ImportRowChange change, MovementAction.Release release) {
         LotDates days = release.days();
         return change.with(LOT, release.lot().map(LotRepository::tidy).orElse(""))
                 .with(LotForm.MADE, LotDates.text(days.made()))

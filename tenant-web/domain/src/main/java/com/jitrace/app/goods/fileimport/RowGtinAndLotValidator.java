@@ -4,12 +4,12 @@ import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.lot.LotRepository;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.movement.step.MovementStep;
-import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.MappedTable;
@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 
 /** Compares the GTIN and the lot that a row states with the item of its code. */
 public final class RowGtinAndLotValidator {
-    public static final ImportField GTIN = ImportField.of("gtin", ColumnHeader.GTIN)
+    public static final ImportField GTIN = ImportField.of("gtin", ColumnHeaderDictionary.GTIN)
             .firstWith(cell -> !cell.isEmpty())
             .brokenBy(cell -> false);
 
@@ -59,7 +59,7 @@ public final class RowGtinAndLotValidator {
         for (MovementStep step : file.has(ReleaseColumns.LOT) ? steps : List.<MovementStep>of()) {
             FieldRow row = file.row(file.table().row(step.row()));
             if (step.goods() instanceof GoodsSelection.Found found
-                    && !(step.action() instanceof StepAction.Release)
+                    && !(step.action() instanceof MovementAction.Release)
                     && !row.text(ReleaseColumns.LOT).isEmpty()) {
                 found.items()
                         .forEach(item -> byBrand.computeIfAbsent(item.brand(), brand -> new ArrayList<>())

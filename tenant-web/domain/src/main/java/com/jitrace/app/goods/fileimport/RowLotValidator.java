@@ -5,7 +5,7 @@ import com.jitrace.app.goods.lot.LotForm;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.movement.step.LabelLotDateReader;
-import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import java.util.HashMap;
@@ -20,14 +20,14 @@ public final class RowLotValidator {
     private final UnitOfWork unitOfWork;
     private final LotRepository lotRepository;
     private final Map<LotName, LotDates> days = new HashMap<>();
-    private final Map<Map.Entry<String, StepAction.Release>, Optional<FieldFault>> faults = new HashMap<>();
+    private final Map<Map.Entry<String, MovementAction.Release>, Optional<FieldFault>> faults = new HashMap<>();
 
     public RowLotValidator(UnitOfWork unitOfWork, LotRepository lotRepository) {
         this.unitOfWork = unitOfWork;
         this.lotRepository = lotRepository;
     }
 
-    public Optional<FieldFault> add(String product, StepAction.Release release) {
+    public Optional<FieldFault> add(String product, MovementAction.Release release) {
         return release.lot()
                 .flatMap(label -> faults.computeIfAbsent(
                         Map.entry(product, release),

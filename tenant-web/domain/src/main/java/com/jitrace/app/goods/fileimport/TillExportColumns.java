@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.fileimport;
 
-import com.jitrace.app.goods.movement.step.ImportableAct;
-import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.goods.movement.step.ImportableMovementKind;
+import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.MappedTable;
@@ -19,14 +19,14 @@ import java.util.stream.Stream;
  *
  * @param signed whether the file has negative quantities; in a file of returns the positive ones are then sales
  */
-record TillExportColumns(ImportableAct act, boolean signed) {
+record TillExportColumns(ImportableMovementKind act, boolean signed) {
     private static final String TYPE = "type";
     private static final String QUANTITY = "quantity";
     private static final String AMOUNT = "amount";
     static final List<ImportField> FIELDS = Stream.of(
-                    ImportField.of(TYPE, ColumnHeader.TRANSACTION_TYPE, ColumnHeader.TYPE),
-                    ImportField.of(QUANTITY, ColumnHeader.QUANTITY),
-                    ImportField.of(AMOUNT, ColumnHeader.AMOUNT))
+                    ImportField.of(TYPE, ColumnHeaderDictionary.TRANSACTION_TYPE, ColumnHeaderDictionary.TYPE),
+                    ImportField.of(QUANTITY, ColumnHeaderDictionary.QUANTITY),
+                    ImportField.of(AMOUNT, ColumnHeaderDictionary.AMOUNT))
             .map(field -> field.firstWith(cell -> !cell.isEmpty()).brokenBy(cell -> false))
             .toList();
 
@@ -34,15 +34,15 @@ record TillExportColumns(ImportableAct act, boolean signed) {
     private static final Pattern SALE = Pattern.compile("sale|sold|verkauf|vente|venta|vendita|销售");
     private static final Pattern ZERO = Pattern.compile("0+([.,]0+)?");
 
-    static TillExportColumns of(MappedTable file, ImportableAct act) {
+    static TillExportColumns of(MappedTable file, ImportableMovementKind act) {
         return new TillExportColumns(act, file.rows().anyMatch(row -> NumberParser.isNegative(row.text(QUANTITY))));
     }
 
     /** Present if the row is not what the file records. */
     Optional<FieldFault> fault(FieldRow row) {
         return switch (act) {
-            case SELL, PARTNER_SALE -> refundIn(row).map(field -> MovementProblem.NO_SALE.in(row, field));
-            case RETURN -> saleIn(row).map(field -> MovementProblem.NO_RETURN.in(row, field));
+            case SELL, PARTNER_SALE -> refundIn(row).map(field -> MovementImportFaultCode.NO_SALE.in(row, field));
+            case RETURN -> saleIn(row).map(field -> MovementImportFaultCode.NO_RETURN.in(row, field));
             default -> Optional.empty();
         };
     }

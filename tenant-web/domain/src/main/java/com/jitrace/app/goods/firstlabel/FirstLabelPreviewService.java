@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.firstlabel;
 
-import com.jitrace.app.goods.code.CodeRevealService;
+import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.goods.code.LabelAddressFinder;
 import com.jitrace.app.goods.label.LabelDesign;
 import com.jitrace.app.goods.label.LabelItemData;
@@ -24,7 +24,7 @@ public class FirstLabelPreviewService {
     private final UnitOfWork unitOfWork;
     private final FirstLabelProgressService firstLabelProgressService;
     private final LabelPreviewService labelPreviewService;
-    private final CodeRevealService codeRevealService;
+    private final ItemCodeAccessService itemCodeAccessService;
     private final LabelAddressFinder labelAddressFinder;
 
     @Inject
@@ -32,12 +32,12 @@ public class FirstLabelPreviewService {
             UnitOfWork unitOfWork,
             FirstLabelProgressService firstLabelProgressService,
             LabelPreviewService labelPreviewService,
-            CodeRevealService codeRevealService,
+            ItemCodeAccessService itemCodeAccessService,
             LabelAddressFinder labelAddressFinder) {
         this.unitOfWork = unitOfWork;
         this.firstLabelProgressService = firstLabelProgressService;
         this.labelPreviewService = labelPreviewService;
-        this.codeRevealService = codeRevealService;
+        this.itemCodeAccessService = itemCodeAccessService;
         this.labelAddressFinder = labelAddressFinder;
     }
 
@@ -49,7 +49,7 @@ public class FirstLabelPreviewService {
             return Optional.empty();
         }
         OrganisationId brand = unitOfWork.user().organisation();
-        return codeRevealService
+        return itemCodeAccessService
                 .item(brand, now.ref(), 0)
                 .map(item -> new ShownLabel(
                         proof.svg(new LabelItemData(now.ref(), 1, item.code().value(), "")),

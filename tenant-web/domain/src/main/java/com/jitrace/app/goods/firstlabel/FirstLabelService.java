@@ -7,8 +7,8 @@ import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseRangeCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.printing.PrintOrderService;
+import com.jitrace.app.goods.printing.PrintOrderStepResult;
 import com.jitrace.app.goods.printing.PrintRequest;
-import com.jitrace.app.goods.printing.PrintResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -79,9 +79,10 @@ public class FirstLabelService {
         }
         return switch (printOrderService.order(
                 new PrintRequest(now.ref(), 0, Optional.empty(), "", LabelFormat.PDF, Optional.empty(), "", "", ""))) {
-            case PrintResult.Refused<PrintOrderService.Ordered> refused -> refused.faults();
-            case PrintResult.Unknown<PrintOrderService.Ordered> unknown -> List.of(FieldFault.of("", "print.unknown"));
-            case PrintResult.Done<PrintOrderService.Ordered>(PrintOrderService.Ordered ordered) -> {
+            case PrintOrderStepResult.Refused<PrintOrderService.Ordered> refused -> refused.faults();
+            case PrintOrderStepResult.Unknown<PrintOrderService.Ordered> unknown ->
+                List.of(FieldFault.of("", "print.unknown"));
+            case PrintOrderStepResult.Done<PrintOrderService.Ordered>(PrintOrderService.Ordered ordered) -> {
                 unitOfWork.inTransaction(() -> firstLabelRepository.store(
                         new FirstLabelProgress(now.productId(), now.ref(), ordered.id(), 0)));
                 yield soleApprovalService.isSignInFresh() && soleApprovalService.labelsLeft() >= now.count()

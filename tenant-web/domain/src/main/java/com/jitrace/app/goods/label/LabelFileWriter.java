@@ -3,9 +3,9 @@ package com.jitrace.app.goods.label;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.label.LabelElement;
 import com.jitrace.app.label.LabelTypesetter;
-import com.jitrace.app.label.PdfLabels;
+import com.jitrace.app.label.PdfLabelWriter;
 import com.jitrace.app.label.ZplLabels;
-import com.jitrace.app.table.CsvLine;
+import com.jitrace.app.table.CsvLineWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +25,7 @@ record LabelFileWriter(ItemLabelLayout layout, LabelTypesetter typesetter) {
     void write(LabelFormat format, Stream<LabelItemData> items, OutputStream out) throws IOException {
         LabelDesign design = layout.design();
         switch (format) {
-            case PDF -> PdfLabels.write(design.grid(), layout.common(), figures(items), out);
+            case PDF -> PdfLabelWriter.write(design.grid(), layout.common(), figures(items), out);
             case ZPL ->
                 new ZplLabels(design.grid(), design.resolution(), typesetter)
                         .write(layout.common(), figures(items), out);
@@ -76,6 +76,6 @@ record LabelFileWriter(ItemLabelLayout layout, LabelTypesetter typesetter) {
         if (layout.design().isHidden()) {
             all.add(hiddenLink);
         }
-        return CsvLine.of(all).getBytes(StandardCharsets.UTF_8);
+        return CsvLineWriter.of(all).getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.outbox.PreSubmitDelivery;
+import com.jitrace.app.sync.outbox.PreSubmitDataTransfer;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.chain.entry.LotStatement;
 import com.jitrace.chain.entry.ReleaseStatement;
@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /** Opens the lots that a contract manufacturer names. Only the brand can put a lot on the chain, so the release waits until it has. */
 @ApplicationScoped
-public class ContractLotOpener implements PreSubmitDelivery {
+public class ContractLotOpener implements PreSubmitDataTransfer {
     private static final int PENDING_ROWS_MAX = 5_000;
 
     private final UnitOfWork unitOfWork;
@@ -65,7 +65,7 @@ public class ContractLotOpener implements PreSubmitDelivery {
                 .flatMap(release -> ((ReleaseStatement) release).lot().stream())
                 .collect(Collectors.toSet());
         if (!named.isEmpty() && unitOfWork.inDatabaseOf(tenant, () -> isAnyPending(named))) {
-            throw new PreSubmitDelivery.TooEarly();
+            throw new PreSubmitDataTransfer.TooEarly();
         }
     }
 

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.lot;
 
 import com.jitrace.app.organisation.importing.ImportFileCheck;
-import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.MappedTable;
@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 /** The columns with the days of a lot, in any file that names lots. */
 public final class LotDateColumns {
     public static final List<ImportField> FIELDS = List.of(
-            ImportField.of(LotForm.MADE, ColumnHeader.MADE),
-            ImportField.of(LotForm.EXPIRES, ColumnHeader.EXPIRES),
-            ImportField.of(LotForm.BEST_BEFORE, ColumnHeader.BEST_BEFORE));
+            ImportField.of(LotForm.MADE, ColumnHeaderDictionary.MADE),
+            ImportField.of(LotForm.EXPIRES, ColumnHeaderDictionary.EXPIRES),
+            ImportField.of(LotForm.BEST_BEFORE, ColumnHeaderDictionary.BEST_BEFORE));
 
     private static final Pattern SIX_DIGITS = Pattern.compile("[0-9]{4}(?!00)[0-9]{2}");
 

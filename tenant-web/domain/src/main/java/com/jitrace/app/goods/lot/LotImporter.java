@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.importing.Importer;
-import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.ImportTableLimits;
@@ -60,9 +60,9 @@ public class LotImporter implements Importer {
 
     private List<ImportField> fields() {
         List<ImportField> fields = new ArrayList<>(List.of(
-                ImportField.of(PRODUCT, BilingualText.of("table.field.gtin"), List.of(ColumnHeader.GTIN))
+                ImportField.of(PRODUCT, BilingualText.of("table.field.gtin"), List.of(ColumnHeaderDictionary.GTIN))
                         .exportedAs("table.field.gtin"),
-                ImportField.of(LOT, ColumnHeader.LOT).required()));
+                ImportField.of(LOT, ColumnHeaderDictionary.LOT).required()));
         fields.addAll(LotDateColumns.FIELDS);
         lotService.fields().forEach(set -> set.fields().forEach(field -> fields.add(field.asColumn())));
         return fields;
@@ -78,7 +78,11 @@ public class LotImporter implements Importer {
         if (!check.file().has(PRODUCT)) {
             throw new UnreadableTableException("import.column-missing", "gtin");
         }
-        check.askAbout(ColumnHeader.SERIAL, ColumnHeader.LOT, ColumnHeader.EXPIRES, ColumnHeader.BEST_BEFORE);
+        check.askAbout(
+                ColumnHeaderDictionary.SERIAL,
+                ColumnHeaderDictionary.LOT,
+                ColumnHeaderDictionary.EXPIRES,
+                ColumnHeaderDictionary.BEST_BEFORE);
         LotDateColumns days = new LotDateColumns(check);
         List<LotService.Typed> rows =
                 check.wholeRows().stream().map(row -> typed(row, days)).toList();

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.lot;
 
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.feature.FeatureUsageProbe;
+import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.document.CommitmentFactory;
@@ -163,8 +163,8 @@ public class LotRepository {
     }
 
     @Produces
-    static FeatureUse useOfProductionLot() {
-        return new FeatureUse(Feature.LOTS, "SELECT 1 FROM production_lot");
+    static FeatureUsageProbe useOfProductionLot() {
+        return new FeatureUsageProbe(OptionalBrandFeature.LOTS, "SELECT 1 FROM production_lot");
     }
 
     /** The printed labels of these lots by their ids. */

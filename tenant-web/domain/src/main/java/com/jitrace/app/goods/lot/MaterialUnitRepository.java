@@ -16,19 +16,19 @@ public class MaterialUnitRepository {
         this.session = session;
     }
 
-    public MaterialUnit ofProduct(String product) {
+    public MaterialMeasureUnit ofProduct(String product) {
         return of(Sql.ascii(product));
     }
 
     /** @param lot its id */
-    public MaterialUnit ofLot(String lot) {
+    public MaterialMeasureUnit ofLot(String lot) {
         return of(Sql.of("(SELECT product_id FROM production_lot WHERE id = ?)", Sql.ascii(lot)));
     }
 
-    private MaterialUnit of(Object product) {
+    private MaterialMeasureUnit of(Object product) {
         return Sql.of("SELECT unit FROM material WHERE product_id = ?", product)
-                .first(session, row -> MaterialUnit.valueOf(row.getString("unit")))
-                .orElse(MaterialUnit.PIECE);
+                .first(session, row -> MaterialMeasureUnit.valueOf(row.getString("unit")))
+                .orElse(MaterialMeasureUnit.PIECE);
     }
 
     /** The products whose unit was set. */
@@ -36,7 +36,7 @@ public class MaterialUnitRepository {
         return Sql.of("SELECT product_id FROM material").texts(session);
     }
 
-    public void set(String product, MaterialUnit unit) {
+    public void set(String product, MaterialMeasureUnit unit) {
         Sql.of("REPLACE INTO material (product_id, unit) VALUES (?, ?)", product, unit.name())
                 .execute(session);
     }

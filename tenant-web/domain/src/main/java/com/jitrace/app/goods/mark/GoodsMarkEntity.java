@@ -15,7 +15,7 @@ import java.time.Instant;
 import org.hibernate.annotations.DynamicUpdate;
 import org.jspecify.annotations.Nullable;
 
-/** A brand's statement about its goods, as it is stored. {@link MarkedGoods} shows it with the number of its items. */
+/** A brand's statement about its goods, as it is stored. {@link GoodsMarkDetails} shows it with the number of its items. */
 @Entity
 @Table(name = "goods_mark")
 @DynamicUpdate
@@ -53,7 +53,7 @@ public class GoodsMarkEntity {
     protected GoodsMarkEntity() {}
 
     @SuppressWarnings("NullAway.Init") // the database gives the id
-    GoodsMarkEntity(MarkedGoods marked) {
+    GoodsMarkEntity(GoodsMarkDetails marked) {
         this.mark = marked.mark();
         this.productId = marked.productId().isEmpty() ? null : marked.productId();
         this.title = marked.title();

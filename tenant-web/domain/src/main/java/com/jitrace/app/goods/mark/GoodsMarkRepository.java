@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.mark;
 
 import com.jitrace.app.goods.selection.ItemSet;
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.feature.FeatureUsageProbe;
+import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
@@ -91,11 +91,11 @@ public class GoodsMarkRepository {
     }
 
     /** The losses of which some items are not found yet. */
-    public List<MarkedGoods> losses() {
-        return rowsWhere(Sql.of("lifted_at = 0 AND mark IN ('LOST', 'STOLEN')")).list(session, MarkedGoods.class);
+    public List<GoodsMarkDetails> losses() {
+        return rowsWhere(Sql.of("lifted_at = 0 AND mark IN ('LOST', 'STOLEN')")).list(session, GoodsMarkDetails.class);
     }
 
-    /** The columns of {@link MarkedGoods} for the marks that meet a condition. */
+    /** The columns of {@link GoodsMarkDetails} for the marks that meet a condition. */
     private static Sql rowsWhere(Sql condition) {
         return Sql.of(
                 "SELECT m.*, (SELECT COALESCE(SUM(last_index - first_index + 1), 0) FROM goods_mark_item WHERE mark_id = m.id) AS items"
@@ -104,7 +104,7 @@ public class GoodsMarkRepository {
     }
 
     /** Stores a new statement about items that have no mark, and returns its id. */
-    public long add(MarkedGoods marked, ItemSet items) {
+    public long add(GoodsMarkDetails marked, ItemSet items) {
         GoodsMarkEntity mark = new GoodsMarkEntity(marked);
         session.persist(mark);
         insert(mark.getId(), items);
@@ -183,12 +183,12 @@ public class GoodsMarkRepository {
         return list.keys(session, query);
     }
 
-    List<MarkedGoods> findInOrder(List<String> ids) {
-        return rowsWhere(SqlList.inOrder("id", ids)).list(session, MarkedGoods.class);
+    List<GoodsMarkDetails> findInOrder(List<String> ids) {
+        return rowsWhere(SqlList.inOrder("id", ids)).list(session, GoodsMarkDetails.class);
     }
 
     @Produces
-    static FeatureUse useOfGoodsMark() {
-        return new FeatureUse(Feature.MARKS, "SELECT 1 FROM goods_mark");
+    static FeatureUsageProbe useOfGoodsMark() {
+        return new FeatureUsageProbe(OptionalBrandFeature.MARKS, "SELECT 1 FROM goods_mark");
     }
 }

@@ -92,7 +92,7 @@ public class GoodsMarkService {
         goodsMarkRepository.remove(items, now);
         goodsMarkRepository.remove(target.productId(), now);
         long id = goodsMarkRepository.add(
-                new MarkedGoods(
+                new GoodsMarkDetails(
                         0,
                         mark,
                         target.productId(),
@@ -126,7 +126,7 @@ public class GoodsMarkService {
         });
     }
 
-    public ListRows<MarkedGoods> page(ListQuery query) {
+    public ListRows<GoodsMarkDetails> page(ListQuery query) {
 
         return unitOfWork
                 .inTransaction(() -> goodsMarkRepository.pageIds(query))

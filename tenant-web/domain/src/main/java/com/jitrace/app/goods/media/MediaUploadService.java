@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.media;
 
-import com.jitrace.app.goods.media.kind.FileFault;
 import com.jitrace.app.goods.media.kind.FileFormatCheck;
 import com.jitrace.app.goods.media.kind.MediaKind;
+import com.jitrace.app.goods.media.kind.MediaRefusalReason;
 import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -39,7 +39,7 @@ public class MediaUploadService {
     /**
      * Not stored.
      *
-     * @param reason key of its text: a {@link FileFault#key()}, {@value #NO_SPACE} or {@value #BUSY}
+     * @param reason key of its text: a {@link MediaRefusalReason#key()}, {@value #NO_SPACE} or {@value #BUSY}
      * @param megabytesMax the limit for the text
      */
     public record NotTaken(String reason, long megabytesMax) implements Taking {}
@@ -122,7 +122,7 @@ public class MediaUploadService {
     }
 
     static NotTaken tooLarge(MediaKind kind) {
-        return new NotTaken(FileFault.TOO_LARGE.key(), kind.bytesMax() >> 20);
+        return new NotTaken(MediaRefusalReason.TOO_LARGE.key(), kind.bytesMax() >> 20);
     }
 
     private static NotTaken notTaken(FileFormatCheck.Faulty found) {

@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.expected.ItemValueMap;
-import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.sync.document.StepDocument;
+import com.jitrace.app.sync.document.StepPackValuesDocument;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.spi.ItemContext;
 import java.util.List;
@@ -14,20 +14,20 @@ import java.util.stream.Stream;
 public final class AcceptedItemSteps {
 
     /** @param document its name and values, as packs will read them */
-    public record Done(StepAction action, Optional<PlaceInput> where, long at, StepDocument document) {}
+    public record Done(MovementAction action, Optional<PlaceInput> where, long at, StepPackValuesDocument document) {}
 
     /**
      * @param steps the newest ones, oldest first
      * @param release with all days that its lot will have
      */
-    public record History(List<Done> steps, Optional<StepAction.Release> release, boolean predictable) {
+    public record History(List<Done> steps, Optional<MovementAction.Release> release, boolean predictable) {
 
         private History and(Done next) {
             return new History(
                     Stream.concat(steps.stream().skip(steps.size() < ItemContext.STEPS_MAX ? 0 : 1), Stream.of(next))
                             .toList(),
-                    next.action instanceof StepAction.Release released ? Optional.of(released) : release,
-                    predictable && !(next.action instanceof StepAction.Unpredictable));
+                    next.action instanceof MovementAction.Release released ? Optional.of(released) : release,
+                    predictable && !(next.action instanceof MovementAction.Unpredictable));
         }
     }
 

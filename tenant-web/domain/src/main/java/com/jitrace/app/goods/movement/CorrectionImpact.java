@@ -1,12 +1,12 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.selection.ItemSet;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.chain.entry.ChainEntryReference;
 import com.jitrace.chain.entry.ChainLimits;
-import com.jitrace.chain.entry.EntryName;
 import com.jitrace.chain.entry.EventGoods;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +20,13 @@ import java.util.stream.Collectors;
  * @param pieces the items in these goods
  * @param movedOn the items for which the correction would be a mere remark
  */
-record CorrectionImpact(EntryName entry, Optional<EventGoods> goods, ItemSet pieces, ItemSet movedOn) {
+record CorrectionImpact(ChainEntryReference entry, Optional<EventGoods> goods, ItemSet pieces, ItemSet movedOn) {
     static CorrectionImpact of(
-            UnitRepository unitRepository, ReadModelQueries readModelQueries, EntryName entry, EventGoods named) {
-        List<ItemEvent> steps = readModelQueries.stepsOf(entry.toString());
+            UnitRepository unitRepository,
+            ReadModelQueries readModelQueries,
+            ChainEntryReference entry,
+            EventGoods named) {
+        List<ItemJourneyStep> steps = readModelQueries.stepsOf(entry.toString());
         ItemSet all = ItemSet.of(steps.stream()
                 .map(step -> new ItemSet.Stretch(step.ref(), span(step)))
                 .toList());
@@ -38,8 +41,8 @@ record CorrectionImpact(EntryName entry, Optional<EventGoods> goods, ItemSet pie
                     : new CorrectionImpact(entry, Optional.of(named), all, ItemSet.NONE);
         }
         // the steps of one entry share their place in the log, so one look at each batch is enough
-        Map<String, ItemEvent> byBatch =
-                steps.stream().collect(Collectors.toMap(ItemEvent::ref, step -> step, (one, other) -> one));
+        Map<String, ItemJourneyStep> byBatch =
+                steps.stream().collect(Collectors.toMap(ItemJourneyStep::ref, step -> step, (one, other) -> one));
         ItemSet movedOn = ItemSet.of(byBatch.values().stream()
                         .flatMap(step -> readModelQueries.touchedSince(step, Long.MAX_VALUE).stream()
                                 .map(span -> new ItemSet.Stretch(step.ref(), span)))
@@ -68,7 +71,7 @@ record CorrectionImpact(EntryName entry, Optional<EventGoods> goods, ItemSet pie
                 entry, fits ? Optional.of(new EventGoods.Loose(left.items())) : goods, left, movedOn.or(out));
     }
 
-    private static ItemStateRun.Span span(ItemEvent step) {
+    private static ItemStateRun.Span span(ItemJourneyStep step) {
         return new ItemStateRun.Span(step.first(), step.last());
     }
 }

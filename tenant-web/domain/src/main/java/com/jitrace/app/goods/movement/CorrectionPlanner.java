@@ -14,9 +14,9 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.UnitRepository;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.CorrectStatement;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
@@ -36,7 +36,7 @@ import java.util.stream.IntStream;
  */
 @ApplicationScoped
 class CorrectionPlanner {
-    private final CertifiedRecordFinder certifiedRecordFinder;
+    private final OwnCertifiedEntryFinder ownCertifiedEntryFinder;
     private final MovementRules rules;
     private final EventRecorder eventRecorder;
     private final SelectionResolver resolver;
@@ -46,7 +46,7 @@ class CorrectionPlanner {
 
     @Inject
     CorrectionPlanner(
-            CertifiedRecordFinder certifiedRecordFinder,
+            OwnCertifiedEntryFinder ownCertifiedEntryFinder,
             MovementRules rules,
             EventRecorder eventRecorder,
             SelectionResolver resolver,
@@ -55,7 +55,7 @@ class CorrectionPlanner {
             UnitRepository unitRepository) {
         this.unitOfWork = unitOfWork;
         this.resolver = resolver;
-        this.certifiedRecordFinder = certifiedRecordFinder;
+        this.ownCertifiedEntryFinder = ownCertifiedEntryFinder;
         this.rules = rules;
         this.eventRecorder = eventRecorder;
         this.movementQueries = movementQueries;
@@ -64,15 +64,15 @@ class CorrectionPlanner {
 
     MovementPlan correct(SignedInUser who, long submission, Optional<PlaceInput> where) {
         OrganisationId self = who.organisation();
-        Optional<Outbox.Certified> found = certifiedRecordFinder.find(self, submission);
+        Optional<Outbox.Certified> found = ownCertifiedEntryFinder.find(self, submission);
         if (found.isEmpty()) {
             return MovementPlan.refused("", "capture.unknown-submission");
         }
         Outbox.Certified certified = found.get();
-        List<CorrectionImpact> reversals = certifiedRecordFinder.reversals(self, certified);
+        List<CorrectionImpact> reversals = ownCertifiedEntryFinder.reversals(self, certified);
         List<EventGoods> goods =
                 reversals.stream().flatMap(one -> one.goods().stream()).toList();
-        List<SelectionBrandShare> shares = certifiedRecordFinder.shares(self, certified, goods);
+        List<SelectionBrandShare> shares = ownCertifiedEntryFinder.shares(self, certified, goods);
         if (shares.isEmpty()) {
             return MovementPlan.refused(
                     "", reversals.isEmpty() || !goods.isEmpty() ? "capture.not-correctable" : "capture.moved-on");
@@ -109,14 +109,14 @@ class CorrectionPlanner {
                 .orElseGet(() -> MovementPlan.refused("", "capture.part-of-unit"));
     }
 
-    private Predicate<ItemEvent> isMeant(OrganisationId self, CorrectGoodsCommand command) {
+    private Predicate<ItemJourneyStep> isMeant(OrganisationId self, CorrectGoodsCommand command) {
         Set<String> entries = command.submissions().stream()
-                .flatMap(id -> certifiedRecordFinder.find(self, id).stream())
+                .flatMap(id -> ownCertifiedEntryFinder.find(self, id).stream())
                 .flatMap(record -> IntStream.range(0, record.statements().size())
                         .mapToObj(index -> record.entry(index).toString()))
                 .collect(Collectors.toSet());
         return command.submissions().isEmpty()
-                ? step -> step.act().equals(AuthorisedAct.SHIP.written()) && step.happenedAt() <= command.notAfter()
+                ? step -> step.act().equals(AuthorisableAct.SHIP.written()) && step.happenedAt() <= command.notAfter()
                 : step -> entries.contains(step.entry());
     }
 
@@ -127,13 +127,13 @@ class CorrectionPlanner {
             Optional<PlaceInput> where) {
         EventGoods first = shares.getFirst().goods();
         List<MovementRefusal> refusals = rules.firstRefusals(
-                who.organisation(), Movement.of(Movement.Procedure.CORRECTION, AuthorisedAct.CORRECT, where, shares));
+                who.organisation(), Movement.of(Movement.Procedure.CORRECTION, AuthorisableAct.CORRECT, where, shares));
         SelectionBrandShare all = SelectionBrandShare.together(first, shares)
                 .of(first, reversals.stream().mapToInt(CorrectionImpact::items).sum());
         return MovementPlan.unless(refusals, () -> {
             RecordingResult recorded = eventRecorder.write(
                     who,
-                    eventRecorder.now(AuthorisedAct.CORRECT, where),
+                    eventRecorder.now(AuthorisableAct.CORRECT, where),
                     List.of(all),
                     (share, details) -> statements(reversals, details));
             return recorded instanceof RecordingResult.Waiting waiting ? waiting.without(movedOn(reversals)) : recorded;

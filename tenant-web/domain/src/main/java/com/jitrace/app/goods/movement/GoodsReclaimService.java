@@ -10,9 +10,9 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.BatchQueries;
+import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.ShipStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -34,7 +34,7 @@ public class GoodsReclaimService {
     private final MovementRules rules;
     private final EventRecorder eventRecorder;
     private final MovementQueries movementQueries;
-    private final BatchQueries batchQueries;
+    private final BatchLotAndProductQueries batchLotAndProductQueries;
     private final UnitRepository unitRepository;
 
     @Inject
@@ -44,14 +44,14 @@ public class GoodsReclaimService {
             MovementRules rules,
             EventRecorder eventRecorder,
             MovementQueries movementQueries,
-            BatchQueries batchQueries,
+            BatchLotAndProductQueries batchLotAndProductQueries,
             UnitRepository unitRepository) {
         this.unitOfWork = unitOfWork;
         this.organisationDirectory = organisationDirectory;
         this.rules = rules;
         this.eventRecorder = eventRecorder;
         this.movementQueries = movementQueries;
-        this.batchQueries = batchQueries;
+        this.batchLotAndProductQueries = batchLotAndProductQueries;
         this.unitRepository = unitRepository;
     }
 
@@ -59,8 +59,8 @@ public class GoodsReclaimService {
     public RecordingResult reclaim(Set<String> partners, String to) {
         SignedInUser who = unitOfWork.user();
         Party brand = organisationDirectory.ownParty(who.organisation()).orElseThrow();
-        Map<String, List<SelectionBrandShare>> stock = unitOfWork.inTransaction(
-                () -> new PartnerStock(movementQueries, batchQueries, unitRepository, brand, partners).shares());
+        Map<String, List<SelectionBrandShare>> stock = unitOfWork.inTransaction(() ->
+                new PartnerStock(movementQueries, batchLotAndProductQueries, unitRepository, brand, partners).shares());
         if (stock.isEmpty()) {
             return new RecordingResult.Waiting(List.of(), 0);
         }
@@ -68,11 +68,11 @@ public class GoodsReclaimService {
                 stock.values().stream().flatMap(List::stream).toList();
         List<MovementRefusal> refusals = rules.firstRefusals(
                 who.organisation(),
-                Movement.of(Movement.Procedure.BRAND_ORDER, AuthorisedAct.SHIP, Optional.empty(), all)
+                Movement.of(Movement.Procedure.BRAND_ORDER, AuthorisableAct.SHIP, Optional.empty(), all)
                         .to(to));
         return unitOfWork.inTransaction(MovementPlan.unless(refusals, () -> {
-                    EventRecorder.Entries entries = eventRecorder.begin(AuthorisedAct.SHIP.written());
-                    EventRecorder.Event event = eventRecorder.now(AuthorisedAct.SHIP, Optional.empty());
+                    EventRecorder.Entries entries = eventRecorder.begin(AuthorisableAct.SHIP.written());
+                    EventRecorder.Event event = eventRecorder.now(AuthorisableAct.SHIP, Optional.empty());
                     stock.forEach((from, shares) -> shares.forEach(held -> entries.add(
                             event,
                             held,

@@ -12,7 +12,7 @@ import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.release.UnnamedLotQueries;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -70,7 +70,7 @@ class LaterLotPlanner {
         if (otherDays.isPresent()) {
             return new MovementPlan.Refused(List.of(otherDays.get()));
         }
-        EventRecorder.Event event = eventRecorder.now(AuthorisedAct.RELEASE, Optional.empty());
+        EventRecorder.Event event = eventRecorder.now(AuthorisableAct.RELEASE, Optional.empty());
         Movement movement = Movement.of(Movement.Procedure.BRAND_ORDER, event.act(), event.where(), goods.shares());
         return MovementPlan.unless(rules.firstRefusals(who.organisation(), movement), () -> {
             EventRecorder.Entries entries = eventRecorder.begin(LotRepository.ASSIGNMENT);

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -18,12 +18,12 @@ import java.util.Optional;
  */
 public record Movement(
         Procedure procedure,
-        AuthorisedAct act,
+        AuthorisableAct act,
         Optional<PlaceInput> where,
         List<SelectionBrandShare> shares,
         String addressee,
         Optional<LocalDate> day,
-        StepInput input) {
+        MovementDetailsInput input) {
 
     /** How a movement comes about. All but the plain one check authorisation and custody in their own way before they are recorded. */
     public enum Procedure {
@@ -48,8 +48,8 @@ public record Movement(
     }
 
     public static Movement of(
-            Procedure procedure, AuthorisedAct act, Optional<PlaceInput> where, List<SelectionBrandShare> shares) {
-        return new Movement(procedure, act, where, shares, "", Optional.empty(), StepInput.NONE);
+            Procedure procedure, AuthorisableAct act, Optional<PlaceInput> where, List<SelectionBrandShare> shares) {
+        return new Movement(procedure, act, where, shares, "", Optional.empty(), MovementDetailsInput.NONE);
     }
 
     Movement to(String party) {

@@ -3,10 +3,10 @@ package com.jitrace.app.goods.movement;
 import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.document.StepDocument;
+import com.jitrace.app.sync.document.StepPackValuesDocument;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -90,11 +90,12 @@ final class MovementDraft {
                     goods.unit(repacked.getOrDefault(id, id)).isPresent() ? repacked.getOrDefault(id, id) : id);
         }
         for (PlannedStep one : accepted) {
-            StepAction action = one.lot()
-                    .<StepAction>map(lot -> StepAction.Release.of(
+            MovementAction action = one.lot()
+                    .<MovementAction>map(lot -> MovementAction.Release.of(
                             lot, lotDays.getOrDefault(lotKey(one.products(), lot), LotDates.NONE)))
                     .orElse(one.action());
-            StepDocument plain = new StepDocument(action.act().written(), Map.of());
+            StepPackValuesDocument plain =
+                    new StepPackValuesDocument(action.act().written(), Map.of());
             IndependentStepGroup.grouped(
                             Stream.concat(one.goods.stream(), one.contents.stream())
                                     .toList(),

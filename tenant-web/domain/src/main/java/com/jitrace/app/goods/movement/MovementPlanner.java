@@ -6,9 +6,9 @@ import com.jitrace.app.goods.movement.command.CorrectGoodsCommand;
 import com.jitrace.app.goods.movement.command.CorrectRecordCommand;
 import com.jitrace.app.goods.movement.command.FillCasesCommand;
 import com.jitrace.app.goods.movement.command.MovementCommand;
+import com.jitrace.app.goods.movement.command.MovementOnBehalfCommand;
 import com.jitrace.app.goods.movement.command.NameLotCommand;
 import com.jitrace.app.goods.movement.command.PackGoodsCommand;
-import com.jitrace.app.goods.movement.command.PartnerStepCommand;
 import com.jitrace.app.goods.movement.command.ReceiveGoodsCommand;
 import com.jitrace.app.goods.movement.command.RecordStepCommand;
 import com.jitrace.app.goods.movement.command.ReleaseAndPackCommand;
@@ -20,10 +20,10 @@ import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.movement.command.SiteTransferCommand;
 import com.jitrace.app.goods.movement.command.UnpackGoodsCommand;
 import com.jitrace.app.goods.movement.step.LabelLotDateReader;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.movement.step.MovementStep;
-import com.jitrace.app.goods.movement.step.StepAction;
-import com.jitrace.app.goods.outcome.MovementBlockReason;
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.SelectedItems;
@@ -80,28 +80,30 @@ class MovementPlanner {
                 planAll(
                         who,
                         divided(release.items(), ChainLimits.ENTRY_ITEMS_MAX)
-                                .map(some ->
-                                        step(StepAction.Release.of("", LotDates.NONE), some, release.where(), values))
+                                .map(some -> step(
+                                        MovementAction.Release.of("", LotDates.NONE), some, release.where(), values))
                                 .toList());
             case ShipGoodsCommand ship -> planOne(who, step(ship, false, values));
             case SiteTransferCommand transfer ->
                 planOne(
                         who,
-                        new MovementStep(0, new StepAction.Transfer(), transfer.goods(), Optional.of(transfer.to())));
+                        new MovementStep(
+                                0, new MovementAction.Transfer(), transfer.goods(), Optional.of(transfer.to())));
             case ReceiveGoodsCommand receive -> planOne(who, step(receive, false, values));
             case SellGoodsCommand sell -> planOne(who, step(sell, false, values));
-            case PartnerStepCommand(MovementCommand step) -> planOne(who, step(step, true, values));
+            case MovementOnBehalfCommand(MovementCommand step) -> planOne(who, step(step, true, values));
             case ReturnGoodsCommand back ->
-                planOne(who, step(new StepAction.Return(), back.goods(), back.where(), values));
+                planOne(who, step(new MovementAction.Return(), back.goods(), back.where(), values));
             case RecordStepCommand step ->
-                planOne(who, step(new StepAction.PackStep(step.step()), step.goods(), step.where(), values));
+                planOne(who, step(new MovementAction.PackStep(step.step()), step.goods(), step.where(), values));
             case PackGoodsCommand pack -> pack(who, List.of(), pack);
             case ReleaseAndPackCommand both -> releaseAndPack(who, both.packing());
             case FillCasesCommand fill -> fill(who, fill);
             case UnpackGoodsCommand unpack ->
                 planOne(
                         who,
-                        new MovementStep(0, new StepAction.Unpack(unpack.unit()), unpack.contents(), unpack.where()));
+                        new MovementStep(
+                                0, new MovementAction.Unpack(unpack.unit()), unpack.contents(), unpack.where()));
             case NameLotCommand name -> laterLots.plan(who, name);
             case CorrectGoodsCommand correct -> corrections.correct(who, correct);
             case CorrectRecordCommand correct -> corrections.correct(who, correct.submission(), correct.where());
@@ -113,21 +115,26 @@ class MovementPlanner {
         return switch (command) {
             case ShipGoodsCommand ship ->
                 step(
-                        new StepAction.Ship(ship.toParty(), ship.advice(), ship.partialCase(), forPartner),
+                        new MovementAction.Ship(ship.toParty(), ship.advice(), ship.partialCase(), forPartner),
                         ship.goods(),
                         ship.where(),
                         values);
             case ReceiveGoodsCommand receive ->
-                step(new StepAction.Receive(forPartner), receive.goods(), receive.where(), values);
+                step(new MovementAction.Receive(forPartner), receive.goods(), receive.where(), values);
             case SellGoodsCommand sell ->
                 new MovementStep(
-                        0, new StepAction.Sell(forPartner), sell.goods(), Optional.of(sell.where()), sell.at(), values);
+                        0,
+                        new MovementAction.Sell(forPartner),
+                        sell.goods(),
+                        Optional.of(sell.where()),
+                        sell.at(),
+                        values);
             default -> throw new IllegalArgumentException("not a shipment, receipt or sale: " + command);
         };
     }
 
     private static MovementStep step(
-            StepAction action, GoodsSelection goods, Optional<PlaceInput> where, Map<String, String> values) {
+            MovementAction action, GoodsSelection goods, Optional<PlaceInput> where, Map<String, String> values) {
         return new MovementStep(0, action, goods, where, Optional.empty(), values);
     }
 
@@ -177,19 +184,20 @@ class MovementPlanner {
 
     /** Scanned labels can carry lots and days; each lot is then a step of its own. */
     private MovementPlan release(SignedInUser who, ReleaseGoodsCommand command, Map<String, String> values) {
-        StepAction.Release stated = new StepAction.Release(command.lot(), command.days());
+        MovementAction.Release stated = new MovementAction.Release(command.lot(), command.days());
         if (!(command.goods() instanceof GoodsSelection.Codes(List<String> typed))
                 || typed.isEmpty()
                 || typed.size() > GoodsSelection.Codes.CODES_MAX) {
             return planOne(who, step(stated, command.goods(), command.where(), values));
         }
         List<MovementRefusal> faults = new ArrayList<>();
-        Map<Map.Entry<StepAction.Release, String>, List<String>> byLot = IndependentStepGroup.grouped(typed, text -> {
-            ScannedLabelText label = ScannedLabelText.of(text);
-            StepAction.Release release =
-                    LabelLotDateReader.of(stated, label, fault -> faults.add(fault.withSubject(text)));
-            return Map.entry(release, release.equals(stated) ? "" : label.gtin());
-        });
+        Map<Map.Entry<MovementAction.Release, String>, List<String>> byLot =
+                IndependentStepGroup.grouped(typed, text -> {
+                    ScannedLabelText label = ScannedLabelText.of(text);
+                    MovementAction.Release release =
+                            LabelLotDateReader.of(stated, label, fault -> faults.add(fault.withSubject(text)));
+                    return Map.entry(release, release.equals(stated) ? "" : label.gtin());
+                });
         return faults.isEmpty()
                 ? planAll(
                         who,
@@ -209,11 +217,11 @@ class MovementPlanner {
             String typed = command.sscc().get();
             return MovementPlan.refused(typed, Sscc.isMeant(typed) ? "capture.sscc-check" : "capture.sscc");
         }
-        StepAction.Pack.Target target =
-                command.unit().isPresent() ? StepAction.Pack.Target.KNOWN : StepAction.Pack.Target.NEW;
+        MovementAction.Pack.Target target =
+                command.unit().isPresent() ? MovementAction.Pack.Target.KNOWN : MovementAction.Pack.Target.NEW;
         MovementStep packing = new MovementStep(
                 0,
-                new StepAction.Pack(command.unit().orElseGet(idGenerator::next), target, label, true),
+                new MovementAction.Pack(command.unit().orElseGet(idGenerator::next), target, label, true),
                 command.contents(),
                 command.where());
         return planAll(who, Stream.concat(before.stream(), Stream.of(packing)).toList());
@@ -227,12 +235,12 @@ class MovementPlanner {
         // an answer names only the first refusals
         while (plan instanceof MovementPlan.Refused(List<MovementRefusal> refusals)
                 && refusals.stream()
-                        .allMatch(refusal -> refusal.code().equals(MovementBlockReason.NOT_RELEASED.code()))) {
+                        .allMatch(refusal -> refusal.code().equals(MovementRefusalReason.NOT_RELEASED.code()))) {
             refusals.stream()
                     .map(refusal -> refusal.blocked().orElseThrow().goods())
                     .forEach(items -> releases.add(new MovementStep(
                             0,
-                            StepAction.Release.of("", LotDates.NONE),
+                            MovementAction.Release.of("", LotDates.NONE),
                             new GoodsSelection.Range(items.ref(), items.first(), items.last()),
                             command.where())));
             plan = pack(who, releases, command);
@@ -247,7 +255,7 @@ class MovementPlanner {
                 || typed.size() > GoodsSelection.Codes.CODES_MAX) {
             return List.of();
         }
-        StepAction.Release plain = StepAction.Release.of("", LotDates.NONE);
+        MovementAction.Release plain = MovementAction.Release.of("", LotDates.NONE);
         List<MovementStep> steps = typed.stream()
                 .filter(text -> ScannedLabelText.code(text).isPresent() || !SelectedItems.isUnit(text))
                 .map(text -> new MovementStep(
@@ -260,7 +268,7 @@ class MovementPlanner {
         ValidatedSteps checked = checker.check(who.organisation(), steps);
         checked.refused().stream()
                 .map(ValidatedSteps.RefusedStep::refusal)
-                .filter(refusal -> !refusal.code().equals(MovementBlockReason.RELEASED.code())
+                .filter(refusal -> !refusal.code().equals(MovementRefusalReason.RELEASED.code())
                         && !refusal.code().equals("capture.no-unit"))
                 .distinct()
                 .forEach(faults);
@@ -283,7 +291,7 @@ class MovementPlanner {
             List<MovementStep> steps = new ArrayList<>();
             List<String> cases = new ArrayList<>();
             divided(command.items(), command.each()).forEach(items -> {
-                StepAction.Pack packing = newUnit(numbers);
+                MovementAction.Pack packing = newUnit(numbers);
                 cases.add(packing.unit());
                 steps.add(new MovementStep(0, packing, items, command.where()));
             });
@@ -295,10 +303,10 @@ class MovementPlanner {
         });
     }
 
-    private StepAction.Pack newUnit(Iterator<Sscc> numbers) {
-        return new StepAction.Pack(
+    private MovementAction.Pack newUnit(Iterator<Sscc> numbers) {
+        return new MovementAction.Pack(
                 idGenerator.next(),
-                StepAction.Pack.Target.NEW,
+                MovementAction.Pack.Target.NEW,
                 numbers.hasNext() ? Optional.of(UnitNumber.of(numbers.next())) : Optional.empty(),
                 false);
     }

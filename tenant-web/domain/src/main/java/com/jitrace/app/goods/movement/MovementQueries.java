@@ -2,13 +2,13 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.expected.ItemValueMap;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -33,7 +33,7 @@ class MovementQueries {
     }
 
     LatestItemSteps lastSteps(List<BatchItems> items) {
-        ItemValueMap<Optional<ItemEvent>> last = new ItemValueMap<>(Optional.empty());
+        ItemValueMap<Optional<ItemJourneyStep>> last = new ItemValueMap<>(Optional.empty());
         items.forEach(some -> itemEventRepository
                 .near(some.batch(), ItemStateRun.Span.of(some), Long.MAX_VALUE)
                 .forEach(step -> last.put(step.ref(), step.first(), step.last(), Optional.of(step))));
@@ -41,7 +41,7 @@ class MovementQueries {
     }
 
     boolean hasAuthorisationToRelease() {
-        return Sql.of("SELECT ?", ReadModelQueries.anyAuthorisationFor(AuthorisedAct.RELEASE.written()))
+        return Sql.of("SELECT ?", ReadModelQueries.anyAuthorisationFor(AuthorisableAct.RELEASE.written()))
                         .number(session)
                 == 1;
     }

@@ -4,9 +4,9 @@ import com.jitrace.app.goods.movement.command.CorrectGoodsCommand;
 import com.jitrace.app.goods.movement.command.CorrectRecordCommand;
 import com.jitrace.app.goods.movement.command.FillCasesCommand;
 import com.jitrace.app.goods.movement.command.MovementCommand;
+import com.jitrace.app.goods.movement.command.MovementOnBehalfCommand;
 import com.jitrace.app.goods.movement.command.NameLotCommand;
 import com.jitrace.app.goods.movement.command.PackGoodsCommand;
-import com.jitrace.app.goods.movement.command.PartnerStepCommand;
 import com.jitrace.app.goods.movement.command.ReceiveGoodsCommand;
 import com.jitrace.app.goods.movement.command.RecordStepCommand;
 import com.jitrace.app.goods.movement.command.ReleaseAndPackCommand;
@@ -21,7 +21,7 @@ import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 
@@ -39,7 +39,7 @@ public class MovementRoles {
     }
 
     /** For the signed-in user; call it outside transactions. */
-    public boolean allow(AuthorisedAct act) {
+    public boolean allow(AuthorisableAct act) {
         SignedInUser who = unitOfWork.user();
         return who.has(Role.BRAND_ADMIN)
                 || who.has(Role.BRAND_USER)
@@ -63,7 +63,7 @@ public class MovementRoles {
         return unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), movementQueries::hasAuthorisationToRelease);
     }
 
-    public void require(AuthorisedAct act) {
+    public void require(AuthorisableAct act) {
         if (!allow(act)) {
             throw new AccessDeniedException("your role does not allow this");
         }
@@ -73,24 +73,24 @@ public class MovementRoles {
         require(act(command));
     }
 
-    private static AuthorisedAct act(MovementCommand command) {
+    private static AuthorisableAct act(MovementCommand command) {
         return switch (command) {
-            case PartnerStepCommand(MovementCommand step) -> act(step);
-            case ReleaseGoodsCommand release -> AuthorisedAct.RELEASE;
-            case ReleaseRangeCommand release -> AuthorisedAct.RELEASE;
-            case ReleaseAndPackCommand both -> AuthorisedAct.RELEASE;
-            case NameLotCommand name -> AuthorisedAct.RELEASE;
-            case PackGoodsCommand pack -> AuthorisedAct.PACK;
-            case FillCasesCommand fill -> AuthorisedAct.PACK;
-            case UnpackGoodsCommand unpack -> AuthorisedAct.UNPACK;
-            case ShipGoodsCommand ship -> AuthorisedAct.SHIP;
-            case SiteTransferCommand transfer -> AuthorisedAct.SHIP;
-            case ReceiveGoodsCommand receive -> AuthorisedAct.RECEIVE;
-            case SellGoodsCommand sell -> AuthorisedAct.SELL;
-            case ReturnGoodsCommand back -> AuthorisedAct.RETURN;
-            case RecordStepCommand step -> AuthorisedAct.OBSERVE;
-            case CorrectRecordCommand correct -> AuthorisedAct.CORRECT;
-            case CorrectGoodsCommand correct -> AuthorisedAct.CORRECT;
+            case MovementOnBehalfCommand(MovementCommand step) -> act(step);
+            case ReleaseGoodsCommand release -> AuthorisableAct.RELEASE;
+            case ReleaseRangeCommand release -> AuthorisableAct.RELEASE;
+            case ReleaseAndPackCommand both -> AuthorisableAct.RELEASE;
+            case NameLotCommand name -> AuthorisableAct.RELEASE;
+            case PackGoodsCommand pack -> AuthorisableAct.PACK;
+            case FillCasesCommand fill -> AuthorisableAct.PACK;
+            case UnpackGoodsCommand unpack -> AuthorisableAct.UNPACK;
+            case ShipGoodsCommand ship -> AuthorisableAct.SHIP;
+            case SiteTransferCommand transfer -> AuthorisableAct.SHIP;
+            case ReceiveGoodsCommand receive -> AuthorisableAct.RECEIVE;
+            case SellGoodsCommand sell -> AuthorisableAct.SELL;
+            case ReturnGoodsCommand back -> AuthorisableAct.RETURN;
+            case RecordStepCommand step -> AuthorisableAct.OBSERVE;
+            case CorrectRecordCommand correct -> AuthorisableAct.CORRECT;
+            case CorrectGoodsCommand correct -> AuthorisableAct.CORRECT;
         };
     }
 }

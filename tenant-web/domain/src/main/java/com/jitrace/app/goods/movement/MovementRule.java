@@ -2,7 +2,7 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import java.util.List;
 import java.util.Set;
 
@@ -29,7 +29,7 @@ public interface MovementRule {
     }
 
     /** Whether the rule is asked about such movements. */
-    default boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
+    default boolean appliesTo(Movement.Procedure procedure, AuthorisableAct act) {
         return true;
     }
 

@@ -3,11 +3,11 @@ package com.jitrace.app.goods.movement;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
-import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,14 +17,14 @@ import java.util.Set;
 
 /** What the rules of one stage are told of a step beside its goods. Steps with equal questions are asked about together. */
 record MovementRuleInput(
-        StepAction action,
+        MovementAction action,
         Optional<PlaceInput> where,
         Optional<LocalDate> day,
         Map<String, String> values,
         Set<String> products) {
 
-    private static final StepAction ANY_PACKING = StepAction.Pack.into("");
-    private static final StepAction ANY_UNPACKING = new StepAction.Unpack("");
+    private static final MovementAction ANY_PACKING = MovementAction.Pack.into("");
+    private static final MovementAction ANY_UNPACKING = new MovementAction.Unpack("");
 
     static MovementRuleInput of(PlannedStep one, MovementRule.Stage stage) {
         boolean forPacks = stage == MovementRule.Stage.PACKS;
@@ -33,18 +33,18 @@ record MovementRuleInput(
         Optional<PlaceInput> where = one.step.where();
         return new MovementRuleInput(
                 switch (one.action()) {
-                    case StepAction.Ship ship -> new StepAction.Ship(ship.to(), DespatchAdvice.NONE);
-                    case StepAction.Pack pack -> ANY_PACKING;
-                    case StepAction.Unpack unpack -> ANY_UNPACKING;
-                    case StepAction other -> other;
+                    case MovementAction.Ship ship -> new MovementAction.Ship(ship.to(), DespatchAdvice.NONE);
+                    case MovementAction.Pack pack -> ANY_PACKING;
+                    case MovementAction.Unpack unpack -> ANY_UNPACKING;
+                    case MovementAction other -> other;
                 },
                 withCity ? where : where.map(place -> new PlaceInput(place.region(), "")),
-                where.filter(place -> one.step.act() == AuthorisedAct.SELL)
+                where.filter(place -> one.step.act() == AuthorisableAct.SELL)
                         .map(place -> one.earlierDay.orElse(TimeZones.day(one.at, place.region()))),
                 forPacks ? one.step.values() : Map.of(),
                 // equal values can pass for one product and fail for another
                 forPacks
-                                && (one.action() instanceof StepAction.PackStep
+                                && (one.action() instanceof MovementAction.PackStep
                                         || !one.step.values().isEmpty())
                         ? one.products()
                         : Set.of());
@@ -61,10 +61,10 @@ record MovementRuleInput(
                         steps.stream().flatMap(one -> one.contents.stream()).toList(), SelectionBrandShare::products)
                 .values()
                 .forEach(some -> shares.addAll(SelectionBrandShare.joined(some)));
-        StepAction.Release release =
-                action instanceof StepAction.Release stated ? stated : StepAction.Release.of("", LotDates.NONE);
-        StepInput input = new StepInput(
-                action instanceof StepAction.PackStep step ? step.name() : "",
+        MovementAction.Release release =
+                action instanceof MovementAction.Release stated ? stated : MovementAction.Release.of("", LotDates.NONE);
+        MovementDetailsInput input = new MovementDetailsInput(
+                action instanceof MovementAction.PackStep step ? step.name() : "",
                 release.lot().orElse(""),
                 release.days(),
                 values,
@@ -78,15 +78,15 @@ record MovementRuleInput(
 
     private String addressee(SelectionBrandShare share) {
         return switch (action) {
-            case StepAction.Ship ship -> ship.to();
-            case StepAction.Transfer transfer -> share.party().id();
+            case MovementAction.Ship ship -> ship.to();
+            case MovementAction.Transfer transfer -> share.party().id();
             default -> "";
         };
     }
 
     /** It matters only for the acts that need no custody. */
     private ItemSet scanned(List<PlannedStep> steps) {
-        return Set.of(AuthorisedAct.RETURN, AuthorisedAct.OBSERVE, AuthorisedAct.RELEASE)
+        return Set.of(AuthorisableAct.RETURN, AuthorisableAct.OBSERVE, AuthorisableAct.RELEASE)
                         .contains(action.act())
                 ? SelectionBrandShare.looseItemsOf(steps.stream()
                         .filter(one -> one.step.goods().isScanned())

@@ -4,7 +4,7 @@ import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.document.StepDocument;
+import com.jitrace.app.sync.document.StepPackValuesDocument;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param documents what each brand's packs keep with the step
  */
 public record MovementRuleResult(
-        List<MovementRefusal> refusals, List<Remark> remarks, Map<OrganisationId, StepDocument> documents) {
+        List<MovementRefusal> refusals, List<Remark> remarks, Map<OrganisationId, StepPackValuesDocument> documents) {
 
     /** As many as one answer shows. */
     static final int REFUSALS_MAX = 100;
@@ -43,7 +43,7 @@ public record MovementRuleResult(
     }
 
     MovementRuleResult and(MovementRuleResult other) {
-        Map<OrganisationId, StepDocument> both = new HashMap<>(documents);
+        Map<OrganisationId, StepPackValuesDocument> both = new HashMap<>(documents);
         both.putAll(other.documents);
         return new MovementRuleResult(
                 Stream.concat(refusals.stream(), other.refusals.stream())

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
@@ -45,7 +45,7 @@ public class MovementRules {
         return ruling;
     }
 
-    List<MovementRule> of(MovementRule.Stage stage, Movement.Procedure procedure, AuthorisedAct act) {
+    List<MovementRule> of(MovementRule.Stage stage, Movement.Procedure procedure, AuthorisableAct act) {
         return rules.stream()
                 .filter(rule -> rule.stage() == stage && rule.appliesTo(procedure, act))
                 .toList();

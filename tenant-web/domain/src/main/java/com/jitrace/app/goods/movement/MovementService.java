@@ -11,7 +11,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.idempotency.IdempotentAnswer;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -32,7 +32,7 @@ public class MovementService {
     private final StepWriter writer;
     private final SaleBatcher saleBatcher;
     private final MovementRoles movementRoles;
-    private final RefusedAttemptWatcher refusedAttemptWatcher;
+    private final RefusedSaleAndReceiptWatcher refusedSaleAndReceiptWatcher;
 
     @Inject
     MovementService(
@@ -41,8 +41,8 @@ public class MovementService {
             StepWriter writer,
             SaleBatcher saleBatcher,
             MovementRoles movementRoles,
-            RefusedAttemptWatcher refusedAttemptWatcher) {
-        this.refusedAttemptWatcher = refusedAttemptWatcher;
+            RefusedSaleAndReceiptWatcher refusedSaleAndReceiptWatcher) {
+        this.refusedSaleAndReceiptWatcher = refusedSaleAndReceiptWatcher;
         this.unitOfWork = unitOfWork;
         this.planner = planner;
         this.writer = writer;
@@ -52,7 +52,7 @@ public class MovementService {
 
     /** For a caller that refuses a role before it reads the request. */
     public void requireRightToRelease() {
-        movementRoles.require(AuthorisedAct.RELEASE);
+        movementRoles.require(AuthorisableAct.RELEASE);
     }
 
     /** The known reasons against the command; writes nothing. */
@@ -93,7 +93,7 @@ public class MovementService {
         if (!(plan instanceof MovementPlan.Refused refused)) {
             return unitOfWork.inDatabaseOf(who.organisation(), plan.writer());
         }
-        refusedAttemptWatcher.noteRefusal(who.organisation(), command, refused.refusals());
+        refusedSaleAndReceiptWatcher.noteRefusal(who.organisation(), command, refused.refusals());
         return new RecordingResult.NotRecorded(refused.refusals());
     }
 
@@ -103,7 +103,7 @@ public class MovementService {
      */
     public ValidatedSteps check(List<MovementStep> steps) {
         SignedInUser who = userFor(steps);
-        return refusedAttemptWatcher.check(who.organisation(), steps);
+        return refusedSaleAndReceiptWatcher.check(who.organisation(), steps);
     }
 
     private SignedInUser userFor(List<MovementStep> steps) {

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.movement.command.PartnerStepCommand;
+import com.jitrace.app.goods.movement.command.MovementOnBehalfCommand;
 import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
@@ -36,8 +36,8 @@ public class PartnerReportedSaleService {
                 user.accountId(), item.brand().value(), user.displayName(), user.organisationName(), user.roles());
         SellGoodsCommand sale =
                 SellGoodsCommand.on(Optional.of(day), GoodsSelection.Found.of(item), where, unitOfWork.now());
-        Supplier<RecordingResult> writer =
-                planner.plan(forBrand, new PartnerStepCommand(sale), Map.of()).writer();
+        Supplier<RecordingResult> writer = planner.plan(forBrand, new MovementOnBehalfCommand(sale), Map.of())
+                .writer();
         return unitOfWork.inDatabaseOf(item.brand(), () -> {
             RecordingResult recorded = writer.get();
             if (recorded instanceof RecordingResult.Waiting waiting) {

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.movement;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.sync.readmodel.BatchQueries;
+import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.UnitRepository;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /** The goods of a brand that some partners hold or expect, in the brand's database and the caller's transaction. */
 record PartnerStock(
         MovementQueries movementQueries,
-        BatchQueries batchQueries,
+        BatchLotAndProductQueries batchQueries,
         UnitRepository unitRepository,
         Party brand,
         Set<String> partners) {

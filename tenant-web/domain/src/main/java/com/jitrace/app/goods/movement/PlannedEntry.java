@@ -3,11 +3,11 @@ package com.jitrace.app.goods.movement;
 import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.recording.EventRecorder;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
-import com.jitrace.app.sync.document.StepDocument;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.app.sync.document.StepPackValuesDocument;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.CancelStatement;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -16,7 +16,7 @@ import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.EventPlace;
 import com.jitrace.chain.entry.ObserveStatement;
-import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackGoodsStatement;
 import com.jitrace.chain.entry.PackingStatement;
 import com.jitrace.chain.entry.ReceiveStatement;
 import com.jitrace.chain.entry.ReleaseStatement;
@@ -45,14 +45,14 @@ import java.util.stream.Stream;
  * @param record the act of the step, which a record may need entries of other acts for
  */
 record PlannedEntry(
-        StepAction action,
+        MovementAction action,
         EventRecorder.Event event,
         SelectionBrandShare share,
         Optional<PackingStatement.Contents> contents,
         Optional<String> label,
         Optional<String> pallet,
         Optional<String> from,
-        AuthorisedAct record) {
+        AuthorisableAct record) {
 
     /** The same for each business step, so that the chain does not tell competitors which it was. */
     private static final String BUSINESS_STEP_KIND = "pack-step";
@@ -61,7 +61,7 @@ record PlannedEntry(
     private static final int UNITS_MAX = 500;
 
     PlannedEntry(
-            StepAction action,
+            MovementAction action,
             EventRecorder.Event event,
             SelectionBrandShare share,
             Optional<PackingStatement.Contents> contents,
@@ -95,10 +95,10 @@ record PlannedEntry(
             for (SelectionBrandShare share : SelectionBrandShare.joined(shares)) {
                 Optional<CanonicalJson> document = Optional.ofNullable(
                                 first.documents.get(share.party().tenant()))
-                        .map(StepDocument::json);
+                        .map(StepPackValuesDocument::json);
                 EventRecorder.Event event = event(first, document);
                 if (first.action().forPartner()) {
-                    entries.addAll(new PartnerStepEntries(draft, first.action(), event).of(share));
+                    entries.addAll(new MovementOnBehalfEntries(draft, first.action(), event).of(share));
                 } else {
                     entries.add(new PlannedEntry(
                             first.action(),
@@ -150,30 +150,30 @@ record PlannedEntry(
     List<Statement> statements(EventDetails details, Optional<LotRepository.Named> lot) {
         EventGoods goods = share.goods();
         return switch (action) {
-            case StepAction.Release release ->
+            case MovementAction.Release release ->
                 lot.map(named -> named.releasing(goods, details))
                         .orElseGet(() -> List.of(new ReleaseStatement(goods, Optional.empty(), details)));
-            case StepAction.Pack pack ->
-                List.of(new PackStatement(share.unit().orElseThrow(), contents.orElseThrow(), details));
-            case StepAction.Unpack unpack ->
+            case MovementAction.Pack pack ->
+                List.of(new PackGoodsStatement(share.unit().orElseThrow(), contents.orElseThrow(), details));
+            case MovementAction.Unpack unpack ->
                 List.of(new UnpackStatement(share.unit().orElseThrow(), contents.orElseThrow(), details));
-            case StepAction.Ship ship -> List.of(new ShipStatement(goods, ship.to(), from, details));
-            case StepAction.Transfer transfer ->
+            case MovementAction.Ship ship -> List.of(new ShipStatement(goods, ship.to(), from, details));
+            case MovementAction.Transfer transfer ->
                 List.of(new ShipStatement(goods, share.party().id(), details), new ReceiveStatement(goods, details));
-            case StepAction.Receive receive ->
+            case MovementAction.Receive receive ->
                 from.isEmpty() ? List.of(new ReceiveStatement(goods, details)) : takenBack(details);
-            case StepAction.Sell sell ->
+            case MovementAction.Sell sell ->
                 from.isEmpty()
                         ? List.of(new SellStatement(goods, details))
                         : Stream.concat(
                                         takenBack(withoutPlace(details)).stream(),
                                         Stream.of(new SellStatement(goods, details)))
                                 .toList();
-            case StepAction.Supply supply -> List.of(new SellStatement(goods, details));
-            case StepAction.Cancel cancel -> List.of(new CancelStatement(goods, details));
-            case StepAction.Return back -> List.of(new ReturnStatement(goods, details));
-            case StepAction.PackStep step -> List.of(new ObserveStatement(goods, BUSINESS_STEP_KIND, details));
-            case StepAction.Unpredictable other -> throw new IllegalStateException("no entry records " + other);
+            case MovementAction.Supply supply -> List.of(new SellStatement(goods, details));
+            case MovementAction.Cancel cancel -> List.of(new CancelStatement(goods, details));
+            case MovementAction.Return back -> List.of(new ReturnStatement(goods, details));
+            case MovementAction.PackStep step -> List.of(new ObserveStatement(goods, BUSINESS_STEP_KIND, details));
+            case MovementAction.Unpredictable other -> throw new IllegalStateException("no entry records " + other);
         };
     }
 

@@ -2,15 +2,15 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.geo.TimeZones;
-import com.jitrace.app.goods.movement.step.EventTime;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.movement.step.MovementStep;
-import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementTimeLimits;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.document.StepDocument;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.app.sync.document.StepPackValuesDocument;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -57,20 +57,20 @@ final class PlannedStep {
     boolean follows;
 
     boolean predictable = true;
-    Map<OrganisationId, StepDocument> documents = Map.of();
+    Map<OrganisationId, StepPackValuesDocument> documents = Map.of();
 
     PlannedStep(MovementStep step, long now, List<SelectionBrandShare> namedItems, List<String> namedUnits) {
         this.step = step;
         long stated = Math.min(now, step.at().orElse(now));
         this.earlierDay = step.where()
-                .filter(place -> step.isReportedSale() && !EventTime.isRecent(stated, now))
+                .filter(place -> step.isReportedSale() && !MovementTimeLimits.isRecent(stated, now))
                 .map(place -> TimeZones.day(stated, place.region()));
         this.at = earlierDay.isPresent() ? now : stated;
         this.namedItems = namedItems;
         this.namedUnits = namedUnits;
     }
 
-    StepAction action() {
+    MovementAction action() {
         return step.action();
     }
 
@@ -90,29 +90,29 @@ final class PlannedStep {
 
     /** The label of the lot that it releases. */
     Optional<String> lot() {
-        return action() instanceof StepAction.Release release ? release.lot() : Optional.empty();
+        return action() instanceof MovementAction.Release release ? release.lot() : Optional.empty();
     }
 
     /** The name of the unit that it packs or unpacks. */
     Optional<String> targetName() {
         return switch (action()) {
-            case StepAction.Pack pack -> Optional.of(pack.unit());
-            case StepAction.Unpack unpack -> Optional.of(unpack.unit());
+            case MovementAction.Pack pack -> Optional.of(pack.unit());
+            case MovementAction.Unpack unpack -> Optional.of(unpack.unit());
             default -> Optional.empty();
         };
     }
 
     /** Whether all items of a unit stand for the unit. */
     boolean keepsUnits() {
-        return action() instanceof StepAction.Pack pack
+        return action() instanceof MovementAction.Pack pack
                 ? pack.wholeCases()
-                : step.act() == AuthorisedAct.SHIP || step.act() == AuthorisedAct.RECEIVE;
+                : step.act() == AuthorisableAct.SHIP || step.act() == AuthorisableAct.RECEIVE;
     }
 
     /** Whether the door is told which units it opens. The command of a till saves the queries for that. */
     boolean reportsOpenedUnits() {
         return step.goods() instanceof GoodsSelection.Found
-                && (step.act() == AuthorisedAct.SHIP || step.act() == AuthorisedAct.SELL);
+                && (step.act() == AuthorisableAct.SHIP || step.act() == AuthorisableAct.SELL);
     }
 
     boolean isAccepted() {

@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.movement.command.SellGoodsCommand;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.movement.step.MovementStep;
-import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.limit.group.GroupCommit;
@@ -115,7 +115,7 @@ class SaleBatcher {
             Optional<IdempotentAnswer<RecordingResult.Waiting>> keyed,
             Supplier<RecordingResult> alone) {
         MovementStep named = new MovementStep(
-                0, new StepAction.Sell(), command.goods(), Optional.of(command.where()), command.at(), values);
+                0, new MovementAction.Sell(), command.goods(), Optional.of(command.where()), command.at(), values);
         Optional<MovementStep> step =
                 isSmall(command.goods()) ? planner.atSiteOfItsBrand(who, named) : Optional.empty();
         Sale sale = new Sale(who, step.orElse(named), keyed, alone);

@@ -1,12 +1,12 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
-import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementObstacle;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.MovementStepQueries;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -29,7 +29,7 @@ class SaleBeforeReturnValidator {
     void refuseOlderSales(OrganisationId self, IndependentStepGroup round) {
         Set<PlannedStep> timed = round.accepted().stream()
                 .filter(one ->
-                        one.step.act() == AuthorisedAct.SELL && one.step.at().isPresent())
+                        one.step.act() == AuthorisableAct.SELL && one.step.at().isPresent())
                 .collect(Collectors.toSet());
         if (timed.isEmpty()) {
             return;
@@ -43,7 +43,7 @@ class SaleBeforeReturnValidator {
                 databases.readOnly(self, () -> movementStepQueries.returnsCapturedAfter(refs, firstSale))) {
             round.forEachWith(ItemRangeOrUnit.items(back.ref(), back.firstIndex(), back.lastIndex()), (one, items) -> {
                 if (timed.contains(one) && one.at < back.capturedAt()) {
-                    one.refuse(BlockedGoods.of(MovementBlockReason.RETURNED_LATER, items, "")
+                    one.refuse(MovementObstacle.of(MovementRefusalReason.RETURNED_LATER, items, "")
                             .refusal());
                 }
             });

@@ -3,8 +3,8 @@ package com.jitrace.app.goods.movement;
 import com.jitrace.app.goods.despatch.DespatchRecorder;
 import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.movement.step.ManufacturerSupplyPort;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.movement.step.MovementStep;
-import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
@@ -50,13 +50,13 @@ class ShipmentPreparer {
     List<MovementStep> recognise(OrganisationId self, List<MovementStep> steps) {
         Map<String, Optional<Party>> byAddressee = new HashMap<>();
         return steps.stream()
-                .map(step -> step.action() instanceof StepAction.Ship ship && !ship.forPartner()
+                .map(step -> step.action() instanceof MovementAction.Ship ship && !ship.forPartner()
                         ? byAddressee
                                 .computeIfAbsent(ship.to(), to -> asSupplierOf(self, to))
                                 .filter(party -> isOfOtherBrands(party, step.goods()))
                                 .map(party -> new MovementStep(
                                         step.row(),
-                                        new StepAction.Supply(party.id(), ship.advice()),
+                                        new MovementAction.Supply(party.id(), ship.advice()),
                                         step.goods(),
                                         step.where(),
                                         step.at(),
@@ -84,12 +84,13 @@ class ShipmentPreparer {
 
     void check(IndependentStepGroup round) {
         List<PlannedStep> all = round.accepted().stream()
-                .filter(one -> one.action() instanceof StepAction.Supply)
+                .filter(one -> one.action() instanceof MovementAction.Supply)
                 .toList();
         for (List<PlannedStep> alike : IndependentStepGroup.grouped(
                         all, one -> List.of(one.action(), one.step.where(), one.products()))
                 .values()) {
-            StepAction.Supply supply = (StepAction.Supply) alike.getFirst().action();
+            MovementAction.Supply supply =
+                    (MovementAction.Supply) alike.getFirst().action();
             List<MovementRefusal> refusals = new ArrayList<>(DespatchRecorder.refusals(supply.advice()));
             refusals.addAll(alike.getFirst()
                     .step
@@ -105,7 +106,8 @@ class ShipmentPreparer {
     Map<String, DespatchRecorder.Receiver> addressees(List<PlannedEntry> entries) {
         Map<String, DespatchRecorder.Receiver> advised = new HashMap<>();
         for (PlannedEntry entry : entries) {
-            if (entry.action() instanceof StepAction.Ship ship && ship.advice().hasNumber()) {
+            if (entry.action() instanceof MovementAction.Ship ship
+                    && ship.advice().hasNumber()) {
                 advised.computeIfAbsent(ship.to(), despatchRecorder::addressee);
             }
         }
@@ -116,7 +118,8 @@ class ShipmentPreparer {
             List<PlannedEntry> entries, RecordingResult.Waiting sent, Map<String, DespatchRecorder.Receiver> advised) {
         Map<EventGoods, DespatchRecorder.Addressed> advices = new LinkedHashMap<>();
         for (PlannedEntry entry : entries) {
-            if (entry.action() instanceof StepAction.Ship ship && ship.advice().hasNumber()) {
+            if (entry.action() instanceof MovementAction.Ship ship
+                    && ship.advice().hasNumber()) {
                 advices.put(
                         entry.share().goods(),
                         new DespatchRecorder.Addressed(
@@ -129,12 +132,12 @@ class ShipmentPreparer {
 
     private void beginSupplies(List<PlannedEntry> entries, List<Long> rows) {
         List<PlannedEntry> all = entries.stream()
-                .filter(one -> one.action() instanceof StepAction.Supply)
+                .filter(one -> one.action() instanceof MovementAction.Supply)
                 .toList();
         IndependentStepGroup.grouped(
                         all,
                         one -> Map.entry(
-                                (StepAction.Supply) one.action(),
+                                (MovementAction.Supply) one.action(),
                                 one.event().where().orElseThrow()))
                 .forEach((shipment, alike) -> supplies.begin(
                         shipment.getKey(),

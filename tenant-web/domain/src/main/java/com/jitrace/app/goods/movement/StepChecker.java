@@ -1,10 +1,10 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.custody.WholeUnitFinder;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.movement.step.MovementStep;
-import com.jitrace.app.goods.movement.step.StepAction;
-import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
@@ -12,7 +12,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ import java.util.function.UnaryOperator;
 class StepChecker {
 
     private final Databases databases;
-    private final StepResolver resolver;
+    private final MovementGoodsResolver movementGoodsResolver;
     private final StepRuleEvaluator stepRuleEvaluator;
     private final Projector projector;
     private final ReadModelQueries readModelQueries;
@@ -39,13 +39,13 @@ class StepChecker {
     @Inject
     StepChecker(
             Databases databases,
-            StepResolver resolver,
+            MovementGoodsResolver movementGoodsResolver,
             StepRuleEvaluator stepRuleEvaluator,
             Projector projector,
             ReadModelQueries readModelQueries,
             UnitLabelRepository unitLabelRepository) {
         this.databases = databases;
-        this.resolver = resolver;
+        this.movementGoodsResolver = movementGoodsResolver;
         this.stepRuleEvaluator = stepRuleEvaluator;
         this.projector = projector;
         this.readModelQueries = readModelQueries;
@@ -56,9 +56,9 @@ class StepChecker {
     ValidatedSteps check(OrganisationId self, List<MovementStep> steps) {
         // to check one refused step twice costs less than a further query for each sale
         long height = steps.size() > 1 ? height(self) : -1;
-        return checked(Optional.of(decideAll(resolver.read(self, steps)))
+        return checked(Optional.of(decideAll(movementGoodsResolver.read(self, steps)))
                 .filter(draft -> !draft.mayBeOutdated || !hasNewerBlocks(self, height))
-                .orElseGet(() -> decideAll(resolver.read(self, steps))));
+                .orElseGet(() -> decideAll(movementGoodsResolver.read(self, steps))));
     }
 
     /**
@@ -66,7 +66,7 @@ class StepChecker {
      * cannot be predicted, because that may be possible for each sale alone.
      */
     Map<Integer, ValidatedSteps> checkRequests(OrganisationId self, List<MovementStep> sales) {
-        MovementDraft draft = resolver.read(self, sales);
+        MovementDraft draft = movementGoodsResolver.read(self, sales);
         if (!draft.goods.isReliable()) {
             return Map.of();
         }
@@ -94,7 +94,7 @@ class StepChecker {
                 List<PlannedEntry> entries = decide(draft, round);
                 draft.advance(round.accepted(), entries);
                 round = new IndependentStepGroup();
-                resolver.locate(draft, next);
+                movementGoodsResolver.locate(draft, next);
             }
             if (next.isAccepted()) {
                 round.add(next);
@@ -108,14 +108,14 @@ class StepChecker {
         if (!round.mayTake(next, draft)) {
             return false;
         }
-        resolver.locate(draft, next);
+        movementGoodsResolver.locate(draft, next);
         return !next.isAccepted() || !round.hasItemsOf(next);
     }
 
     /** Returns the entries that it has added to the draft. */
     private List<PlannedEntry> decide(MovementDraft draft, IndependentStepGroup round) {
         List<PlannedStep> steps = round.accepted();
-        if (steps.isEmpty() || steps.getFirst().action() instanceof StepAction.Unpredictable) {
+        if (steps.isEmpty() || steps.getFirst().action() instanceof MovementAction.Unpredictable) {
             return List.of();
         }
         stepRuleEvaluator.judge(draft, round, steps.getFirst().step.act());
@@ -123,7 +123,7 @@ class StepChecker {
                 .filter(PlannedStep::reportsOpenedUnits)
                 .flatMap(one -> one.namedItems.stream())
                 .toList();
-        draft.openedUnits.addAll(new WholeUnitFinder(draft.goods, AuthorisedAct.SHIP, leaving).opened());
+        draft.openedUnits.addAll(new WholeUnitFinder(draft.goods, AuthorisableAct.SHIP, leaving).opened());
         List<PlannedEntry> entries = round.alike().stream()
                 .flatMap(alike -> PlannedEntry.of(draft, alike).stream())
                 .toList();
@@ -152,7 +152,7 @@ class StepChecker {
                 .map(one -> one.about(label.apply(one.other())).refusal())
                 .orElse(refusal);
         return named.blocked()
-                .map(BlockedGoods::goods)
+                .map(MovementObstacle::goods)
                 .filter(goods -> !goods.isItems())
                 .map(unit -> named.about(ItemRangeOrUnit.unit(label.apply(unit.unit()))))
                 .orElse(named);

@@ -1,17 +1,17 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.custody.CustodyCheck;
+import com.jitrace.app.goods.custody.ChainRefusalPredictor;
 import com.jitrace.app.goods.custody.WholeUnitFinder;
-import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
-import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.recording.AuthorisationChooser;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -27,16 +27,19 @@ import java.util.Set;
 class StepCustodyChecker {
 
     /** Some business steps are recorded for sold items, which only the brand's record knows; the rule for packs decides. */
-    private static final Set<MovementBlockReason> MAYBE_SOLD =
-            Set.of(MovementBlockReason.SOLD, MovementBlockReason.NOT_HELD);
+    private static final Set<MovementRefusalReason> MAYBE_SOLD =
+            Set.of(MovementRefusalReason.SOLD, MovementRefusalReason.NOT_HELD);
 
     private final Databases databases;
     private final AuthorisationChooser authorisationChooser;
-    private final PartnerStepCheck forPartners;
+    private final StepForPartnerCustodyCheck stepForPartnerCustodyCheck;
 
     @Inject
-    StepCustodyChecker(Databases databases, AuthorisationChooser authorisationChooser, PartnerStepCheck forPartners) {
-        this.forPartners = forPartners;
+    StepCustodyChecker(
+            Databases databases,
+            AuthorisationChooser authorisationChooser,
+            StepForPartnerCustodyCheck stepForPartnerCustodyCheck) {
+        this.stepForPartnerCustodyCheck = stepForPartnerCustodyCheck;
         this.databases = databases;
         this.authorisationChooser = authorisationChooser;
     }
@@ -48,7 +51,7 @@ class StepCustodyChecker {
             PlannedStep first = alike.getFirst();
             WholeUnitFinder whole = new WholeUnitFinder(
                     draft.goods,
-                    first.action().forPartner() ? AuthorisedAct.SHIP : first.step.act(),
+                    first.action().forPartner() ? AuthorisableAct.SHIP : first.step.act(),
                     first.keepsUnits()
                             ? alike.stream().flatMap(one -> one.goods.stream()).toList()
                             : List.of());
@@ -71,7 +74,7 @@ class StepCustodyChecker {
                 .filter(one -> one.action().forPartner())
                 .toList();
         if (!ofPartners.isEmpty()) {
-            forPartners.check(draft, ofPartners);
+            stepForPartnerCustodyCheck.check(draft, ofPartners);
         }
     }
 
@@ -84,13 +87,14 @@ class StepCustodyChecker {
     }
 
     private void checkShare(MovementDraft draft, PlannedStep one, SelectionBrandShare share) {
-        AuthorisedAct act = one.step.act();
-        CustodyCheck check = new CustodyCheck(draft.goods, share.party().id(), share.own());
+        AuthorisableAct act = one.step.act();
+        ChainRefusalPredictor check =
+                new ChainRefusalPredictor(draft.goods, share.party().id(), share.own());
         if (!one.target.isEmpty()) {
-            check.around(act, one.target).map(BlockedGoods::refusal).ifPresent(one::refuseTarget);
+            check.around(act, one.target).map(MovementObstacle::refusal).ifPresent(one::refuseTarget);
         }
         check.items(act, share.items(), one.target).stream()
-                .filter(blocked -> act != AuthorisedAct.OBSERVE || !MAYBE_SOLD.contains(blocked.why()))
+                .filter(blocked -> act != AuthorisableAct.OBSERVE || !MAYBE_SOLD.contains(blocked.why()))
                 .forEach(blocked -> one.refuse(blocked.refusal()));
         share.unit()
                 .flatMap(unit -> check.unit(act, unit, one.target, () -> mayUnpack(draft, one, share)))
@@ -102,7 +106,7 @@ class StepCustodyChecker {
                 || databases
                         .readOnly(
                                 draft.self,
-                                () -> authorisationChooser.refusal(AuthorisedAct.UNPACK, one.step.where(), share))
+                                () -> authorisationChooser.refusal(AuthorisableAct.UNPACK, one.step.where(), share))
                         .isEmpty();
     }
 

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Collection;
@@ -19,16 +19,19 @@ class StepRuleEvaluator {
 
     private final MovementRules rules;
     private final StepCustodyChecker stepCustodyChecker;
-    private final ActionValidator actionValidator;
+    private final MovementDetailsValidator movementDetailsValidator;
 
     @Inject
-    StepRuleEvaluator(MovementRules rules, StepCustodyChecker stepCustodyChecker, ActionValidator actionValidator) {
+    StepRuleEvaluator(
+            MovementRules rules,
+            StepCustodyChecker stepCustodyChecker,
+            MovementDetailsValidator movementDetailsValidator) {
         this.rules = rules;
         this.stepCustodyChecker = stepCustodyChecker;
-        this.actionValidator = actionValidator;
+        this.movementDetailsValidator = movementDetailsValidator;
     }
 
-    void judge(MovementDraft draft, IndependentStepGroup round, AuthorisedAct act) {
+    void judge(MovementDraft draft, IndependentStepGroup round, AuthorisableAct act) {
         int checkedTogether = 0;
         for (MovementRule.Stage stage : MovementRule.Stage.values()) {
             boolean needsState = stage == MovementRule.Stage.CUSTODY || stage == MovementRule.Stage.PACKS;
@@ -52,7 +55,7 @@ class StepRuleEvaluator {
                                         decide(round, together, some -> ask(draft, asked, question, some))));
             }
         }
-        actionValidator.check(draft, round);
+        movementDetailsValidator.check(draft, round);
         // without the refused steps, the others may no longer fill their case
         while (round.accepted().size() < checkedTogether) {
             checkedTogether = round.accepted().size();

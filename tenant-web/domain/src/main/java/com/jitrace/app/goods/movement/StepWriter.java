@@ -3,15 +3,15 @@ package com.jitrace.app.goods.movement;
 import com.jitrace.app.goods.despatch.DespatchRecorder;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.EventRecorder;
-import com.jitrace.app.goods.recording.GateOnlyProducts;
+import com.jitrace.app.goods.recording.GateRequiredProducts;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ class StepWriter {
     private final EventRecorder eventRecorder;
     private final LotRepository lotRepository;
     private final UnitLabelRepository unitLabelRepository;
-    private final StepDataDeliverer stepDataDeliverer;
+    private final MovementLotAndFileDeliverer movementLotAndFileDeliverer;
     private final ShipmentPreparer shipmentPreparer;
 
     @Inject
@@ -39,10 +39,10 @@ class StepWriter {
             EventRecorder eventRecorder,
             LotRepository lotRepository,
             UnitLabelRepository unitLabelRepository,
-            StepDataDeliverer stepDataDeliverer,
+            MovementLotAndFileDeliverer movementLotAndFileDeliverer,
             ShipmentPreparer shipmentPreparer) {
         this.shipmentPreparer = shipmentPreparer;
-        this.stepDataDeliverer = stepDataDeliverer;
+        this.movementLotAndFileDeliverer = movementLotAndFileDeliverer;
         this.eventRecorder = eventRecorder;
         this.lotRepository = lotRepository;
         this.unitLabelRepository = unitLabelRepository;
@@ -52,15 +52,16 @@ class StepWriter {
     Supplier<RecordingResult> of(SignedInUser who, ValidatedSteps checked) {
         if (!who.organisation().equals(checked.organisation())) {
             throw new IllegalArgumentException("the steps were checked for another organisation");
-        } else if (checked.accepted().stream().anyMatch(step -> step.action() instanceof StepAction.Unpredictable)) {
+        } else if (checked.accepted().stream()
+                .anyMatch(step -> step.action() instanceof MovementAction.Unpredictable)) {
             throw new IllegalArgumentException("a list with unpredictable steps can only be checked");
         }
         Map<String, DespatchRecorder.Receiver> advised = shipmentPreparer.addressees(checked.entries());
-        Optional<MovementRefusal> withoutFile = stepDataDeliverer.handOverFiles(checked);
+        Optional<MovementRefusal> withoutFile = movementLotAndFileDeliverer.handOverFiles(checked);
         if (withoutFile.isPresent()) {
             return () -> new RecordingResult.NotRecorded(List.of(withoutFile.get()));
         }
-        Map<String, String> opened = stepDataDeliverer.openLotsOfBrands(checked);
+        Map<String, String> opened = movementLotAndFileDeliverer.openLotsOfBrands(checked);
         return () -> write(who, checked, advised, new HashMap<>(opened));
     }
 
@@ -71,7 +72,9 @@ class StepWriter {
     Supplier<Map<Integer, RecordingResult.Waiting>> ofSales(
             Map<Integer, ValidatedSteps> byRow, IntFunction<SignedInUser> user) {
         List<Map.Entry<Integer, ValidatedSteps>> sales = byRow.entrySet().stream()
-                .filter(sale -> stepDataDeliverer.handOverFiles(sale.getValue()).isEmpty())
+                .filter(sale -> movementLotAndFileDeliverer
+                        .handOverFiles(sale.getValue())
+                        .isEmpty())
                 .toList();
         return () -> {
             List<RecordingResult.Waiting> sent = eventRecorder.sendAll(sales.stream()
@@ -94,13 +97,13 @@ class StepWriter {
             Map<String, DespatchRecorder.Receiver> advised,
             Map<String, String> lotIds) {
         List<SelectionBrandShare> received = checked.entries().stream()
-                .filter(entry -> entry.action() instanceof StepAction.Receive
+                .filter(entry -> entry.action() instanceof MovementAction.Receive
                         && !entry.action().forPartner())
                 .map(PlannedEntry::share)
                 .toList();
         // a gate may have been opened since the check
-        if (!received.isEmpty() && eventRecorder.isForGate(AuthorisedAct.RECEIVE, received)) {
-            return new RecordingResult.NotRecorded(List.of(new MovementRefusal("", GateOnlyProducts.ONLY_AT_GATE)));
+        if (!received.isEmpty() && eventRecorder.isForGate(AuthorisableAct.RECEIVE, received)) {
+            return new RecordingResult.NotRecorded(List.of(new MovementRefusal("", GateRequiredProducts.ONLY_AT_GATE)));
         }
         Map<String, String> numbers = new HashMap<>();
         checked.entries()
@@ -161,7 +164,8 @@ class StepWriter {
     }
 
     private Optional<LotRepository.Named> lot(PlannedEntry entry, Map<String, String> lotIds) {
-        if (!(entry.action() instanceof StepAction.Release(Optional<String> label, LotDates days)) || label.isEmpty()) {
+        if (!(entry.action() instanceof MovementAction.Release(Optional<String> label, LotDates days))
+                || label.isEmpty()) {
             return Optional.empty();
         }
         Set<String> product = entry.share().products();

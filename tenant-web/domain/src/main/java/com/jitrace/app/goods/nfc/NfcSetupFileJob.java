@@ -3,9 +3,9 @@ package com.jitrace.app.goods.nfc;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeDownloadService;
-import com.jitrace.app.goods.code.CodeRevealService;
-import com.jitrace.app.goods.code.CodeRevealService.CodePurpose;
-import com.jitrace.app.goods.code.CodeRevealService.RevealedCodes;
+import com.jitrace.app.goods.code.ItemCodeAccessService;
+import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
+import com.jitrace.app.goods.code.ItemCodeAccessService.RevealedCodes;
 import com.jitrace.app.goods.code.LabelAddressFinder;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
@@ -33,7 +33,7 @@ class NfcSetupFileJob implements JobHandler {
             "item,serial,url,picc_data_offset,mac_offset,ndef_file,file_settings,key0,key1,key2,key3,key4\r\n";
 
     private final Databases databases;
-    private final CodeRevealService codeRevealService;
+    private final ItemCodeAccessService itemCodeAccessService;
     private final LabelAddressFinder labelAddressFinder;
     private final Clock clock;
     private final NfcTagRangeRepository nfcTagRangeRepository;
@@ -41,12 +41,12 @@ class NfcSetupFileJob implements JobHandler {
     @Inject
     NfcSetupFileJob(
             Databases databases,
-            CodeRevealService codeRevealService,
+            ItemCodeAccessService itemCodeAccessService,
             LabelAddressFinder labelAddressFinder,
             Clock clock,
             NfcTagRangeRepository nfcTagRangeRepository) {
         this.databases = databases;
-        this.codeRevealService = codeRevealService;
+        this.itemCodeAccessService = itemCodeAccessService;
         this.labelAddressFinder = labelAddressFinder;
         this.clock = clock;
         this.nfcTagRangeRepository = nfcTagRangeRepository;
@@ -64,7 +64,7 @@ class NfcSetupFileJob implements JobHandler {
         int first = Math.toIntExact(run.parameters().whole("first"));
         int last = first + Math.toIntExact(run.parameters().whole("count")) - 1;
         BaseUrl site = labelAddressFinder.of(brand);
-        RevealedCodes revealed = codeRevealService
+        RevealedCodes revealed = itemCodeAccessService
                 .open(brand, CodePurpose.TAG_FILE, ref, last - first + 1L)
                 .orElseThrow();
         String gtin = revealed.batch().gtin().value();

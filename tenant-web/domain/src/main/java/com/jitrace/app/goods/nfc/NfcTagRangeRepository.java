@@ -2,8 +2,8 @@ package com.jitrace.app.goods.nfc;
 
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.selection.GoodsSelection;
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.feature.FeatureUsageProbe;
+import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
@@ -64,8 +64,8 @@ class NfcTagRangeRepository {
     }
 
     @Produces
-    static FeatureUse useOfTagRange() {
-        return new FeatureUse(Feature.TAGS, "SELECT 1 FROM tag_range");
+    static FeatureUsageProbe useOfTagRange() {
+        return new FeatureUsageProbe(OptionalBrandFeature.TAGS, "SELECT 1 FROM tag_range");
     }
 
     /** In the order of the ids. */

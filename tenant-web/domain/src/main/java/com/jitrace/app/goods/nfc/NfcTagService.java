@@ -9,8 +9,8 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalHandler;
-import com.jitrace.app.organisation.approval.ApprovalQuestion;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
+import com.jitrace.app.organisation.approval.ApprovalRequestContent;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.JobRequest;
@@ -88,8 +88,9 @@ public class NfcTagService implements ApprovalHandler {
         String ref = batch.get().ref();
         CanonicalJson content =
                 CanonicalJson.EMPTY.with("batch", ref).with("count", count).with("first", items.first());
-        return new Asked(unitOfWork.inTransaction(() ->
-                approvalService.ask(new ApprovalQuestion(kind(), ref, content)).id()));
+        return new Asked(unitOfWork.inTransaction(() -> approvalService
+                .ask(new ApprovalRequestContent(kind(), ref, content))
+                .id()));
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})

@@ -2,9 +2,9 @@ package com.jitrace.app.goods.nfc;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.code.CodeRevealService;
-import com.jitrace.app.goods.code.CodeRevealService.CodePurpose;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.ItemCodeAccessService;
+import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -22,7 +22,7 @@ public class TaggedItemLookup {
     private final Databases databases;
     private final CodeLookup codeLookup;
     private final QueryCache cache;
-    private final CodeRevealService codeRevealService;
+    private final ItemCodeAccessService itemCodeAccessService;
     private final NfcTagRangeRepository nfcTagRangeRepository;
 
     @Inject
@@ -30,9 +30,9 @@ public class TaggedItemLookup {
             Databases databases,
             CodeLookup codeLookup,
             QueryCache cache,
-            CodeRevealService codeRevealService,
+            ItemCodeAccessService itemCodeAccessService,
             NfcTagRangeRepository nfcTagRangeRepository) {
-        this.codeRevealService = codeRevealService;
+        this.itemCodeAccessService = itemCodeAccessService;
         this.databases = databases;
         this.codeLookup = codeLookup;
         this.cache = cache;
@@ -61,7 +61,7 @@ public class TaggedItemLookup {
 
     public NfcTagKeys keys(IssuedItem item) {
         return new NfcTagKeys(
-                codeRevealService
+                itemCodeAccessService
                         .open(item.brand(), CodePurpose.TAP_CHECK, item.ref(), 1)
                         .orElseThrow()
                         .tagSecret(),

@@ -17,7 +17,7 @@ import java.util.Optional;
 public record MovementRefusal(
         String subject,
         String code,
-        Optional<BlockedGoods> blocked,
+        Optional<MovementObstacle> blocked,
         Optional<UnauthorisedRegion> region,
         List<Object> arguments) {
     public MovementRefusal {
@@ -25,11 +25,11 @@ public record MovementRefusal(
     }
 
     public MovementRefusal(
-            String subject, String code, Optional<BlockedGoods> blocked, Optional<UnauthorisedRegion> region) {
+            String subject, String code, Optional<MovementObstacle> blocked, Optional<UnauthorisedRegion> region) {
         this(subject, code, blocked, region, List.of());
     }
 
-    public MovementRefusal(String subject, String code, Optional<BlockedGoods> blocked) {
+    public MovementRefusal(String subject, String code, Optional<MovementObstacle> blocked) {
         this(subject, code, blocked, Optional.empty());
     }
 
@@ -50,15 +50,15 @@ public record MovementRefusal(
         return new MovementRefusal(
                 goods.toString(),
                 code,
-                blocked.map(one -> new BlockedGoods(one.why(), goods, one.other(), one.remedy())),
+                blocked.map(one -> new MovementObstacle(one.why(), goods, one.other(), one.remedy())),
                 region,
                 arguments);
     }
 
     /** The code that programs see: a pack's own for its rules. */
     public String publicCode() {
-        return blocked.filter(one -> one.why() == MovementBlockReason.PACK_RULE)
-                .map(BlockedGoods::other)
+        return blocked.filter(one -> one.why() == MovementRefusalReason.PACK_RULE)
+                .map(MovementObstacle::other)
                 .orElse(code);
     }
 
@@ -77,15 +77,15 @@ public record MovementRefusal(
     /**
      * The text about blocked goods, with the names that the reader knows.
      *
-     * @param other in place of {@link BlockedGoods#other}
+     * @param other in place of {@link MovementObstacle#other}
      */
     public String sentence(Texts texts, String goods, int count, String other) {
         return texts.say(code, textArguments(goods, count, other).toArray());
     }
 
     private List<Object> textArguments(String goods, int count, String other) {
-        List<Object> values = new ArrayList<>(
-                List.of(goods, count, other, blocked.map(BlockedGoods::remedy).orElse("")));
+        List<Object> values = new ArrayList<>(List.of(
+                goods, count, other, blocked.map(MovementObstacle::remedy).orElse("")));
         values.addAll(arguments);
         return values;
     }

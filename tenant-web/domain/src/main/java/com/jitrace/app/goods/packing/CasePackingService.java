@@ -2,8 +2,8 @@ package com.jitrace.app.goods.packing;
 
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
-import com.jitrace.app.goods.outcome.MovementBlockReason;
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
@@ -51,12 +51,12 @@ public class CasePackingService {
     public record Stopped(List<MovementRefusal> refusals) implements Outcome {}
 
     private final MovementService movementService;
-    private final CaseFiller caseFiller;
+    private final PackingLineCasePacker packingLineCasePacker;
 
     @Inject
-    CasePackingService(MovementService movementService, CaseFiller caseFiller) {
+    CasePackingService(MovementService movementService, PackingLineCasePacker packingLineCasePacker) {
         this.movementService = movementService;
-        this.caseFiller = caseFiller;
+        this.packingLineCasePacker = packingLineCasePacker;
     }
 
     public Outcome pack(Line line, Optional<PlaceInput> where) {
@@ -76,14 +76,14 @@ public class CasePackingService {
                                 .toList());
             }
         }
-        return caseFiller.fill(line, where);
+        return packingLineCasePacker.fill(line, where);
     }
 
     /** Items that are released already are only packed; a lot cannot be recorded for them any more. */
     private static boolean isReleased(RecordingResult.NotRecorded not) {
         return not.refusals().stream()
                 .allMatch(refusal -> refusal.blocked()
-                        .filter(one -> one.why() == MovementBlockReason.RELEASED)
+                        .filter(one -> one.why() == MovementRefusalReason.RELEASED)
                         .isPresent());
     }
 }

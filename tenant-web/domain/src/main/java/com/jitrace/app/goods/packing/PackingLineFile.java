@@ -5,17 +5,17 @@ import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.fileimport.ReleaseColumns;
 import com.jitrace.app.goods.fileimport.RowGtinAndLotValidator;
 import com.jitrace.app.goods.lot.LotDateColumns;
-import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
-import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.MappedTable.FieldRow;
-import com.jitrace.app.table.RowStatus;
+import com.jitrace.app.table.StatusColumnValue;
 import com.jitrace.app.text.LocalisableMessage;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -36,17 +36,21 @@ final class PackingLineFile {
                     Stream.of(
                             ImportField.of(
                                             CODE,
-                                            ColumnHeader.CODE,
-                                            ColumnHeader.SERIAL,
-                                            ColumnHeader.CHILD,
-                                            ColumnHeader.LINK,
-                                            ColumnHeader.OTHER_CODE)
+                                            ColumnHeaderDictionary.CODE,
+                                            ColumnHeaderDictionary.SERIAL,
+                                            ColumnHeaderDictionary.CHILD,
+                                            ColumnHeaderDictionary.LINK,
+                                            ColumnHeaderDictionary.OTHER_CODE)
                                     .required(),
-                            ImportField.of(CASE, ColumnHeader.CASE, ColumnHeader.PARENT, ColumnHeader.SSCC)
+                            ImportField.of(
+                                            CASE,
+                                            ColumnHeaderDictionary.CASE,
+                                            ColumnHeaderDictionary.PARENT,
+                                            ColumnHeaderDictionary.SSCC)
                                     .required(),
-                            ImportField.of(PALLET, ColumnHeader.PALLET),
-                            ImportField.of(ReleaseColumns.LOT, ColumnHeader.LOT),
-                            ImportField.of(STATUS, ColumnHeader.STATUS, ColumnHeader.REJECTED),
+                            ImportField.of(PALLET, ColumnHeaderDictionary.PALLET),
+                            ImportField.of(ReleaseColumns.LOT, ColumnHeaderDictionary.LOT),
+                            ImportField.of(STATUS, ColumnHeaderDictionary.STATUS, ColumnHeaderDictionary.REJECTED),
                             RowGtinAndLotValidator.GTIN),
                     LotDateColumns.FIELDS.stream())
             .toList();
@@ -54,7 +58,7 @@ final class PackingLineFile {
     private final ImportFileCheck check;
     private final Map<String, Code> codes;
     private final ReleaseColumns releases;
-    private final Function<String, RowStatus> statuses;
+    private final Function<String, StatusColumnValue> statuses;
     private final Map<String, Optional<UnitNumber>> numbers = new HashMap<>();
     private final Map<Code, PackedItem> items = new LinkedHashMap<>();
     private final Map<UnitNumber, PackedItem> firstOfCase = new HashMap<>();
@@ -67,13 +71,17 @@ final class PackingLineFile {
         this.check = check;
         this.releases = new ReleaseColumns(check);
         this.statuses = check.file().table().hasValues(check.file().column(STATUS))
-                ? RowStatus.below(check.file().header(STATUS))
-                : cell -> RowStatus.GOOD;
+                ? StatusColumnValue.below(check.file().header(STATUS))
+                : cell -> StatusColumnValue.GOOD;
     }
 
     List<PackedItem> items() {
-        check.askAbout(ColumnHeader.SERIAL, ColumnHeader.SSCC, ColumnHeader.LOT, ColumnHeader.EXPIRES);
-        boolean pairs = !ColumnHeader.CASE.test(check.file().header(CASE))
+        check.askAbout(
+                ColumnHeaderDictionary.SERIAL,
+                ColumnHeaderDictionary.SSCC,
+                ColumnHeaderDictionary.LOT,
+                ColumnHeaderDictionary.EXPIRES);
+        boolean pairs = !ColumnHeaderDictionary.CASE.test(check.file().header(CASE))
                 && !check.file().has(PALLET);
         Map<Boolean, List<FieldRow>> rows =
                 check.wholeRows().stream().collect(Collectors.partitioningBy(row -> pairs && isCase(row.text(CODE))));
@@ -105,10 +113,10 @@ final class PackingLineFile {
 
     /** An item may be rejected first and pass later, but not the other way round. */
     private boolean isGood(FieldRow row) {
-        RowStatus status = statuses.apply(row.text(STATUS));
-        if (status == RowStatus.UNCLEAR) {
+        StatusColumnValue status = statuses.apply(row.text(STATUS));
+        if (status == StatusColumnValue.UNCLEAR) {
             check.fault(row.fault(STATUS, "table.status-unclear", row.text(STATUS)));
-        } else if (status == RowStatus.BAD) {
+        } else if (status == StatusColumnValue.BAD) {
             Optional.ofNullable(codes.get(row.text(CODE)))
                     .map(items::get)
                     .ifPresent(packed -> check.fault(row.fault(STATUS, "line.rejected-later", packed.line())));
@@ -117,7 +125,7 @@ final class PackingLineFile {
                     RowEffect.SKIP,
                     () -> ImportRowChange.of(row.text(CODE)).with(STATUS, row.text(STATUS)));
         }
-        return status == RowStatus.GOOD;
+        return status == StatusColumnValue.GOOD;
     }
 
     private Optional<UnitNumber> number(FieldRow row, String field) {
@@ -135,7 +143,7 @@ final class PackingLineFile {
             check.fault(row.fault(CODE, "list.twice", same.line()));
         } else if (number(row, CASE).isEmpty()) {
             check.fault(noNumber(row, CASE, "line.pallet-number"));
-        } else if (statuses.apply(row.text(STATUS)) != RowStatus.GOOD) {
+        } else if (statuses.apply(row.text(STATUS)) != StatusColumnValue.GOOD) {
             check.fault(row.fault(STATUS, "line.rejected-case"));
         }
     }
@@ -147,7 +155,7 @@ final class PackingLineFile {
         Optional<UnitNumber> inCase = number(row, CASE);
         Optional<UnitNumber> pallet =
                 number(row, PALLET).or(() -> inCase.map(rowsOfCases::get).flatMap(ofCase -> number(ofCase, CASE)));
-        StepAction.Release release = releases.read(row, label, check::fault);
+        MovementAction.Release release = releases.read(row, label, check::fault);
         if (code.isEmpty()) {
             check.fault(row.fault(
                             CODE,

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.packing;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ScannedLabelText;
-import com.jitrace.app.goods.fileimport.ImportStepReporter;
+import com.jitrace.app.goods.fileimport.MovementImportOutcomeReporter;
 import com.jitrace.app.goods.fileimport.ReleaseColumns;
 import com.jitrace.app.goods.fileimport.RowGtinAndLotValidator;
 import com.jitrace.app.goods.fileimport.RowLotValidator;
@@ -131,7 +131,7 @@ public class PackingLineImporter implements Importer {
                         return SaveResult.NotStored.of(PackingLineFile.CASE, "line.number-in-use", taken.get());
                     }
                     stated.store();
-                    return ImportStepReporter.outcome(write.get());
+                    return MovementImportOutcomeReporter.outcome(write.get());
                 }));
     }
 

@@ -3,12 +3,12 @@ package com.jitrace.app.goods.packing;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.movement.ValidatedSteps;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.movement.step.MovementStep;
-import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.unit.UnitNumber;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -37,8 +37,8 @@ record PackingLineSteps(List<PackedItem> items, Map<Code, IssuedItem> own, Optio
                 return checked;
             }
             // cases are refused because their lot is, so lots are divided first
-            if (refused.stream().anyMatch(step -> step.act() == AuthorisedAct.RELEASE)) {
-                refused.removeIf(step -> step.act() != AuthorisedAct.RELEASE);
+            if (refused.stream().anyMatch(step -> step.act() == AuthorisableAct.RELEASE)) {
+                refused.removeIf(step -> step.act() != AuthorisableAct.RELEASE);
             }
             Map<Code, Integer> lines = items.stream().collect(Collectors.toMap(PackedItem::code, PackedItem::line));
             steps = steps.stream()
@@ -59,8 +59,8 @@ record PackingLineSteps(List<PackedItem> items, Map<Code, IssuedItem> own, Optio
         grouped(item -> List.of(issued(item).productId(), item.release()))
                 .forEach(lot -> steps.add(step(lot.getFirst().release(), lot)));
         Collection<List<PackedItem>> cases = grouped(PackedItem::inCase);
-        cases.forEach(inCase ->
-                steps.add(step(StepAction.Pack.into(inCase.getFirst().inCase().value()), inCase)));
+        cases.forEach(inCase -> steps.add(
+                step(MovementAction.Pack.into(inCase.getFirst().inCase().value()), inCase)));
         cases.stream()
                 .map(List::getFirst)
                 .forEach(first -> first.pallet()
@@ -70,7 +70,7 @@ record PackingLineSteps(List<PackedItem> items, Map<Code, IssuedItem> own, Optio
 
     static MovementStep onPallet(int row, UnitNumber inCase, UnitNumber pallet, Optional<PlaceInput> where) {
         return new MovementStep(
-                row, StepAction.Pack.into(pallet.value()), GoodsSelection.Found.ofUnit(inCase.value()), where);
+                row, MovementAction.Pack.into(pallet.value()), GoodsSelection.Found.ofUnit(inCase.value()), where);
     }
 
     private Collection<List<PackedItem>> grouped(Function<PackedItem, Object> key) {
@@ -79,7 +79,7 @@ record PackingLineSteps(List<PackedItem> items, Map<Code, IssuedItem> own, Optio
                 .values();
     }
 
-    private MovementStep step(StepAction action, List<PackedItem> some) {
+    private MovementStep step(MovementAction action, List<PackedItem> some) {
         return new MovementStep(
                 some.getFirst().line(),
                 action,

@@ -5,16 +5,16 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.ValidatedSteps;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.movement.step.MovementStep;
-import com.jitrace.app.goods.movement.step.StepAction;
-import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
-import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.AccessCheckedCodeResolver;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.SelectionResolver;
-import com.jitrace.app.goods.selection.VisibleCodeReader;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -41,7 +41,7 @@ class PackingRuleChecker {
     record Plan(ValidatedSteps steps, Map<Integer, MovementRefusal> refusals) {}
 
     private final UnitOfWork unitOfWork;
-    private final VisibleCodeReader visibleCodeReader;
+    private final AccessCheckedCodeResolver accessCheckedCodeResolver;
     private final SelectionResolver resolver;
     private final MovementService movementService;
     private final LotRepository lotRepository;
@@ -50,14 +50,14 @@ class PackingRuleChecker {
     @Inject
     PackingRuleChecker(
             UnitOfWork unitOfWork,
-            VisibleCodeReader visibleCodeReader,
+            AccessCheckedCodeResolver accessCheckedCodeResolver,
             SelectionResolver resolver,
             MovementService movementService,
             LotRepository lotRepository,
             ItemQueries itemQueries) {
         this.lotRepository = lotRepository;
         this.unitOfWork = unitOfWork;
-        this.visibleCodeReader = visibleCodeReader;
+        this.accessCheckedCodeResolver = accessCheckedCodeResolver;
         this.resolver = resolver;
         this.movementService = movementService;
         this.itemQueries = itemQueries;
@@ -65,7 +65,7 @@ class PackingRuleChecker {
 
     /** The items among these codes that are the organisation's own, or of a brand for which it works. */
     Map<Code, IssuedItem> ownItems(List<Code> codes) {
-        return visibleCodeReader.locate(unitOfWork.user().organisation(), codes);
+        return accessCheckedCodeResolver.locate(unitOfWork.user().organisation(), codes);
     }
 
     /** Whose goods are in the open case, or else on the open pallet. */
@@ -124,11 +124,11 @@ class PackingRuleChecker {
 
     /** Why one item cannot be packed, before its case has a number. A station releases only with its own lot. */
     Optional<MovementRefusal> ofItem(
-            IssuedItem item, StepAction.Release release, String lot, Optional<PlaceInput> where) {
+            IssuedItem item, MovementAction.Release release, String lot, Optional<PlaceInput> where) {
 
         GoodsSelection one = GoodsSelection.Found.of(item);
-        StepAction anyCase =
-                new StepAction.Pack(unitOfWork.newId(), StepAction.Pack.Target.NEW, Optional.empty(), false);
+        MovementAction anyCase =
+                new MovementAction.Pack(unitOfWork.newId(), MovementAction.Pack.Target.NEW, Optional.empty(), false);
         ValidatedSteps checked = movementService.check(
                 List.of(new MovementStep(1, release, one, where), new MovementStep(1, anyCase, one, where)));
         List<MovementRefusal> refusals = new ArrayList<>(refusals(checked).values());
@@ -148,7 +148,7 @@ class PackingRuleChecker {
     private Map<Integer, MovementRefusal> refusals(ValidatedSteps checked) {
         Map<Boolean, List<ValidatedSteps.RefusedStep>> released = checked.refused().stream()
                 .collect(Collectors.partitioningBy(
-                        one -> one.refusal().code().equals(MovementBlockReason.RELEASED.code())));
+                        one -> one.refusal().code().equals(MovementRefusalReason.RELEASED.code())));
         Map<Integer, MovementRefusal> refusals = new HashMap<>();
         released.getOrDefault(false, List.of())
                 .forEach(one -> refusals.putIfAbsent(one.step().row(), one.refusal()));
@@ -156,7 +156,7 @@ class PackingRuleChecker {
         for (ValidatedSteps.RefusedStep one : released.getOrDefault(true, List.of())) {
             IssuedItem item =
                     ((GoodsSelection.Found) one.step().goods()).items().getFirst();
-            ((StepAction.Release) one.step().action())
+            ((MovementAction.Release) one.step().action())
                     .lot()
                     .filter(lot -> !itemsOfLots
                             .computeIfAbsent(List.of(item.ref(), lot), key -> inLot(item, lot))
@@ -185,7 +185,7 @@ class PackingRuleChecker {
     private MovementRefusal aboutOne(MovementRefusal refusal, Code code) {
         return refusal.blocked()
                 .filter(blocked -> blocked.goods().isItems())
-                .map(blocked -> new BlockedGoods(
+                .map(blocked -> new MovementObstacle(
                         blocked.why(),
                         ItemRangeOrUnit.items(
                                 code.ref(),
@@ -199,16 +199,16 @@ class PackingRuleChecker {
     }
 
     Map<String, Code> read(List<String> scanned) {
-        return visibleCodeReader.read(unitOfWork.user().organisation(), scanned);
+        return accessCheckedCodeResolver.read(unitOfWork.user().organisation(), scanned);
     }
 
     boolean isAmbiguous(String scanned) {
-        return !visibleCodeReader
+        return !accessCheckedCodeResolver
                 .ambiguous(unitOfWork.user().organisation(), List.of(scanned))
                 .isEmpty();
     }
 
     String label(Code code) {
-        return visibleCodeReader.label(code);
+        return accessCheckedCodeResolver.label(code);
     }
 }

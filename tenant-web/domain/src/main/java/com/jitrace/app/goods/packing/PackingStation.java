@@ -3,7 +3,7 @@ package com.jitrace.app.goods.packing;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.text.Texts;
@@ -61,8 +61,8 @@ public record PackingStation(
     }
 
     /** For the items of the open case that are not released yet. */
-    StepAction.Release release() {
-        return StepAction.Release.of(setup.lot(), days);
+    MovementAction.Release release() {
+        return MovementAction.Release.of(setup.lot(), days);
     }
 
     PackingStation withCases(List<UnitNumber> now) {

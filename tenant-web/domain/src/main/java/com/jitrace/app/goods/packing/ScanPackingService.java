@@ -9,14 +9,14 @@ import com.jitrace.app.goods.movement.MovementRoles;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.ValidatedSteps;
 import com.jitrace.app.goods.movement.step.LabelLotDateReader;
-import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -70,7 +70,7 @@ public class ScanPackingService {
     }
 
     public List<MovementRefusal> start(PackingStation.Setup setup) {
-        if (!movementRoles.allow(AuthorisedAct.RELEASE)) {
+        if (!movementRoles.allow(AuthorisableAct.RELEASE)) {
             return refused("line.no-right");
         } else if (setup.itemsPerCase() < 1
                 || setup.itemsPerCase() > PackingStation.ITEMS_PER_CASE_MAX
@@ -165,7 +165,8 @@ public class ScanPackingService {
             return refused("line.other-product");
         }
         List<MovementRefusal> ofLabel = new ArrayList<>();
-        StepAction.Release release = LabelLotDateReader.of(station.release(), ScannedLabelText.of(text), ofLabel::add);
+        MovementAction.Release release =
+                LabelLotDateReader.of(station.release(), ScannedLabelText.of(text), ofLabel::add);
         // without a lot, a case can mix released items of several lots
         PackingStation next = station.withItems(codes).withDays(setup.lot().isEmpty() ? LotDates.NONE : release.days());
         return ofLabel.stream()

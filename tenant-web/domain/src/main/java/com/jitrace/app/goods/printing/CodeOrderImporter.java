@@ -14,8 +14,8 @@ import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
 import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.table.ColumnHeader;
-import com.jitrace.app.table.CsvLine;
+import com.jitrace.app.table.ColumnHeaderDictionary;
+import com.jitrace.app.table.CsvLineWriter;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTable;
@@ -47,12 +47,15 @@ public class CodeOrderImporter implements Importer {
             ImportField.of(
                             PRODUCT,
                             BilingualText.of("print.gtin-or-sku"),
-                            List.of(ColumnHeader.GTIN, ColumnHeader.SKU, ColumnHeader.ARTICLE_NUMBER))
+                            List.of(
+                                    ColumnHeaderDictionary.GTIN,
+                                    ColumnHeaderDictionary.SKU,
+                                    ColumnHeaderDictionary.ARTICLE_NUMBER))
                     .exportedAs("print.gtin-or-sku")
                     .required(),
-            ImportField.of(QUANTITY, ColumnHeader.QUANTITY, ColumnHeader.MOVED_QUANTITY)
+            ImportField.of(QUANTITY, ColumnHeaderDictionary.QUANTITY, ColumnHeaderDictionary.MOVED_QUANTITY)
                     .required(),
-            ImportField.of(LOT, ColumnHeader.LOT));
+            ImportField.of(LOT, ColumnHeaderDictionary.LOT));
 
     private final CurrentUser user;
     private final ProductCatalogue productCatalogue;
@@ -81,8 +84,8 @@ public class CodeOrderImporter implements Importer {
 
     /** The file that orders these quantities, by GTIN. */
     public static byte[] file(Map<String, String> quantities) {
-        StringBuilder file = new StringBuilder(CsvLine.of(List.of(PRODUCT, QUANTITY)));
-        quantities.forEach((gtin, quantity) -> file.append(CsvLine.of(List.of(gtin, quantity))));
+        StringBuilder file = new StringBuilder(CsvLineWriter.of(List.of(PRODUCT, QUANTITY)));
+        quantities.forEach((gtin, quantity) -> file.append(CsvLineWriter.of(List.of(gtin, quantity))));
         return file.toString().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -118,7 +121,7 @@ public class CodeOrderImporter implements Importer {
                         ? Optional.empty()
                         : Optional.of(multiProductCodeOrderService.choose(
                                 options.text("format"), options.text("design"), options.text("printer")));
-        check.askAbout(ColumnHeader.LOT, ColumnHeader.EXPIRES, ColumnHeader.SERIAL);
+        check.askAbout(ColumnHeaderDictionary.LOT, ColumnHeaderDictionary.EXPIRES, ColumnHeaderDictionary.SERIAL);
         List<MultiProductCodeOrderService.OrderLine> lines = check.wholeRows().stream()
                 .flatMap(row -> line(row, labels, check).stream())
                 .toList();

@@ -3,16 +3,16 @@ package com.jitrace.app.goods.printing;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.movement.StaleRefusalChecker;
-import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
-import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -45,13 +45,13 @@ class ContractReleaseRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
-        return procedure == Movement.Procedure.PLAIN && act == AuthorisedAct.RELEASE;
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisableAct act) {
+        return procedure == Movement.Procedure.PLAIN && act == AuthorisableAct.RELEASE;
     }
 
     @Override
     public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
-        return BlockedGoods.refusals(movement.shares().stream()
+        return MovementObstacle.refusals(movement.shares().stream()
                 .filter(share -> !share.own())
                 .flatMap(share ->
                         staleRefusalChecker
@@ -62,7 +62,7 @@ class ContractReleaseRule implements MovementRule {
                 .toList());
     }
 
-    private List<BlockedGoods> blocked(SelectionBrandShare share, ItemSet scanned) {
+    private List<MovementObstacle> blocked(SelectionBrandShare share, ItemSet scanned) {
         ItemSet named = ItemSet.ofItems(share.items());
         ItemSet unseen = printOrderQueries
                 .downloadedItems(named.refs(), share.party().id())
@@ -72,9 +72,9 @@ class ContractReleaseRule implements MovementRule {
         ItemSet used = seen.without(having(seen, ItemState.ISSUED));
         ItemSet cancelled = having(used, ItemState.CANCELLED);
         return Stream.of(
-                        blocked(unseen, MovementBlockReason.NOT_PRINTED_HERE),
-                        blocked(cancelled, MovementBlockReason.CANCELLED),
-                        blocked(used.without(cancelled), MovementBlockReason.RELEASED))
+                        blocked(unseen, MovementRefusalReason.NOT_PRINTED_HERE),
+                        blocked(cancelled, MovementRefusalReason.CANCELLED),
+                        blocked(used.without(cancelled), MovementRefusalReason.RELEASED))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -97,9 +97,9 @@ class ContractReleaseRule implements MovementRule {
                 .and(items);
     }
 
-    private static List<BlockedGoods> blocked(ItemSet items, MovementBlockReason why) {
+    private static List<MovementObstacle> blocked(ItemSet items, MovementRefusalReason why) {
         return items.stretches().stream()
-                .map(some -> BlockedGoods.of(
+                .map(some -> MovementObstacle.of(
                         why,
                         ItemRangeOrUnit.items(
                                 some.ref(), some.span().first(), some.span().last()),

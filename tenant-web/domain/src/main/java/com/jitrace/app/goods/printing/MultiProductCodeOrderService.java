@@ -8,7 +8,7 @@ import com.jitrace.app.goods.label.LabelDesign;
 import com.jitrace.app.goods.label.LabelDesignService;
 import com.jitrace.app.goods.label.LabelFormat;
 import com.jitrace.app.goods.selection.ItemSet;
-import com.jitrace.app.organisation.approval.ApprovalQuestion;
+import com.jitrace.app.organisation.approval.ApprovalRequestContent;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -134,7 +134,7 @@ class MultiProductCodeOrderService {
                                 .collect(Collectors.joining("; ", "", byBatch.size() > NAMED_MAX ? "; …" : "")))
                 .with("secret", labels.design().has(LabelDesign.LabelPart.HIDDEN_CODE) ? 1 : 0);
         String approval = approvalService
-                .ask(new ApprovalQuestion(
+                .ask(new ApprovalRequestContent(
                         MultiProductPrintApprovalHandler.KIND, String.valueOf(byBatch.size()), question))
                 .id();
         Instant now = Instant.ofEpochMilli(unitOfWork.now());

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalHandler;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
-import com.jitrace.app.sync.readmodel.BatchQueries;
+import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -19,18 +19,18 @@ class MultiProductPrintApprovalHandler implements ApprovalHandler {
     static final String KIND = "labels.print-together";
 
     private final PrintApprovalHandler printApprovalHandler;
-    private final BatchQueries batchQueries;
+    private final BatchLotAndProductQueries batchLotAndProductQueries;
     private final PrintOrderRepository printOrderRepository;
     private final PrintOrderQueries printOrderQueries;
 
     @Inject
     MultiProductPrintApprovalHandler(
             PrintApprovalHandler printApprovalHandler,
-            BatchQueries batchQueries,
+            BatchLotAndProductQueries batchLotAndProductQueries,
             PrintOrderRepository printOrderRepository,
             PrintOrderQueries printOrderQueries) {
         this.printApprovalHandler = printApprovalHandler;
-        this.batchQueries = batchQueries;
+        this.batchLotAndProductQueries = batchLotAndProductQueries;
         this.printOrderRepository = printOrderRepository;
         this.printOrderQueries = printOrderQueries;
     }
@@ -66,7 +66,7 @@ class MultiProductPrintApprovalHandler implements ApprovalHandler {
             return new Hindered("print.decline-withdrawn", "");
         }
         for (PrintOrder order : orders) {
-            if (batchQueries.findBatch(order.ref()).isEmpty()) {
+            if (batchLotAndProductQueries.findBatch(order.ref()).isEmpty()) {
                 return new Hindered("print.codes-waiting", order.product());
             }
         }

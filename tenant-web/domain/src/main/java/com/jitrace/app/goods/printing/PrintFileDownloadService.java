@@ -42,20 +42,20 @@ public class PrintFileDownloadService {
 
     /** The download counts from its start, because the server cannot know how much of it arrived. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
-    public PrintResult<JobService.Readable> download(String id) {
+    public PrintOrderStepResult<JobService.Readable> download(String id) {
         RequestOrigin.requireRecentFactor();
         SignedInUser who = printOrderAccess.user();
         return printOrderAccess.change(id, (stored, order) -> {
             if (!order.isPrintedBy(who)) {
-                return PrintResult.refused("", "print.only-printer");
+                return PrintOrderStepResult.refused("", "print.only-printer");
             }
             if (order.state() != PrintState.READY) {
-                return PrintResult.refused("", "print.no-download");
+                return PrintOrderStepResult.refused("", "print.no-download");
             }
             stored.closeDownload();
             Optional<JobService.Readable> file = file(order);
             if (file.isEmpty()) {
-                return PrintResult.refused("", "print.no-download");
+                return PrintOrderStepResult.refused("", "print.no-download");
             }
             stored.countDownload();
             CodeDownload download = new CodeDownload(
@@ -64,7 +64,7 @@ public class PrintFileDownloadService {
                     printOrderAccess.isOwn(order) ? download : download.byPartner(who.organisationName()));
             log.recordInTransaction(who, SecurityEvent.Kind.EXPORT, download.fileName());
             printOrderAccess.publish(order, PrintState.DOWNLOADED);
-            return PrintResult.done(file.get());
+            return PrintOrderStepResult.done(file.get());
         });
     }
 
@@ -74,7 +74,8 @@ public class PrintFileDownloadService {
         ZipOutputStream zip = new ZipOutputStream(out);
         zip.setLevel(Deflater.NO_COMPRESSION);
         for (PrintOrder order : printOrderAccess.readyWith(id)) {
-            if (download(order.id()) instanceof PrintResult.Done<JobService.Readable>(JobService.Readable archive)) {
+            if (download(order.id())
+                    instanceof PrintOrderStepResult.Done<JobService.Readable>(JobService.Readable archive)) {
                 zip.putNextEntry(new ZipEntry(
                         order.product().replaceAll("[^\\p{L}\\p{N}]+", "-").replaceFirst("(?<=^.{60}).+", "") + "-"
                                 + archive.result().name()));
@@ -86,11 +87,11 @@ public class PrintFileDownloadService {
 
     /** Allows one more download; an archive that is gone is written again. */
     @Allowed(Role.BRAND_ADMIN)
-    public PrintResult<PrintOrder> reopen(String id) {
+    public PrintOrderStepResult<PrintOrder> reopen(String id) {
         RequestOrigin.requireRecentFactor();
         return printOrderAccess.changeOwn(id, (stored, order) -> {
             if (!order.canReopen()) {
-                return PrintResult.refused("", "print.no-reopening", PrintOrder.DOWNLOADS_MAX);
+                return PrintOrderStepResult.refused("", "print.no-reopening", PrintOrder.DOWNLOADS_MAX);
             }
             stored.openDownload();
             if (file(order).isPresent()) {
@@ -98,21 +99,21 @@ public class PrintFileDownloadService {
             }
             stored.startWriting(jobService.start(order.writing()).id());
 
-            return PrintResult.done(printOrderAccess.current(order));
+            return PrintOrderStepResult.done(printOrderAccess.current(order));
         });
     }
 
     /** Ends the printer's download and reports. It cancels no code. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    public PrintResult<PrintOrder> withdraw(String id) {
+    public PrintOrderStepResult<PrintOrder> withdraw(String id) {
         return printOrderAccess.changeOwn(id, (stored, order) -> {
             if (!order.canWithdraw()) {
-                return PrintResult.refused("", "print.ended");
+                return PrintOrderStepResult.refused("", "print.ended");
             }
             stored.withdraw();
             // a printer knows nothing of an order that was never approved
             return order.state() == PrintState.WAITING
-                    ? PrintResult.done(printOrderAccess.current(order))
+                    ? PrintOrderStepResult.done(printOrderAccess.current(order))
                     : printOrderAccess.publish(order, PrintState.WITHDRAWN);
         });
     }

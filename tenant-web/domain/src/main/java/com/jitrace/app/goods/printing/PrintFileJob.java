@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.printing;
 
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.CodeRevealService;
-import com.jitrace.app.goods.code.CodeRevealService.CodePurpose;
-import com.jitrace.app.goods.code.CodeRevealService.RevealedCodes;
+import com.jitrace.app.goods.code.ItemCodeAccessService;
+import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
+import com.jitrace.app.goods.code.ItemCodeAccessService.RevealedCodes;
 import com.jitrace.app.goods.label.LabelArchive;
 import com.jitrace.app.goods.label.LabelItemData;
 import com.jitrace.app.goods.label.LabelPreviewService;
@@ -28,7 +28,7 @@ class PrintFileJob implements JobHandler {
 
     private final PrintOrderAccess printOrderAccess;
     private final LabelPreviewService labelPreviewService;
-    private final CodeRevealService codeRevealService;
+    private final ItemCodeAccessService itemCodeAccessService;
     private final PrintOrderRepository printOrderRepository;
     private final PrintOrderQueries printOrderQueries;
 
@@ -36,12 +36,12 @@ class PrintFileJob implements JobHandler {
     PrintFileJob(
             PrintOrderAccess printOrderAccess,
             LabelPreviewService labelPreviewService,
-            CodeRevealService codeRevealService,
+            ItemCodeAccessService itemCodeAccessService,
             PrintOrderRepository printOrderRepository,
             PrintOrderQueries printOrderQueries) {
         this.printOrderAccess = printOrderAccess;
         this.labelPreviewService = labelPreviewService;
-        this.codeRevealService = codeRevealService;
+        this.itemCodeAccessService = itemCodeAccessService;
         this.printOrderRepository = printOrderRepository;
         this.printOrderQueries = printOrderQueries;
     }
@@ -66,7 +66,7 @@ class PrintFileJob implements JobHandler {
     }
 
     private JobResult write(JobRun run, PrintOrder order, LabelPrintCheck.Printable proof) throws IOException {
-        RevealedCodes codes = codeRevealService
+        RevealedCodes codes = itemCodeAccessService
                 .open(
                         order.brand(),
                         CodePurpose.APPROVED_FILE,

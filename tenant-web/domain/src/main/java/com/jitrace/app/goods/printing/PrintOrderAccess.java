@@ -103,17 +103,20 @@ class PrintOrderAccess {
     }
 
     /** Runs a step with the locked order, in a transaction on its brand's database. */
-    <T> PrintResult<T> change(String id, BiFunction<PrintOrderEntity, PrintOrder, PrintResult<T>> step) {
+    <T> PrintOrderStepResult<T> change(
+            String id, BiFunction<PrintOrderEntity, PrintOrder, PrintOrderStepResult<T>> step) {
         return find(id).map(order -> at(order.brand(), () -> {
                     PrintOrderEntity stored = printOrderRepository.lock(order.id());
                     return step.apply(stored, current(order));
                 }))
-                .orElseGet(PrintResult.Unknown::new);
+                .orElseGet(PrintOrderStepResult.Unknown::new);
     }
 
     /** The same for a step of the brand, because a printer can be a brand too. */
-    <T> PrintResult<T> changeOwn(String id, BiFunction<PrintOrderEntity, PrintOrder, PrintResult<T>> step) {
-        return change(id, (stored, order) -> isOwn(order) ? step.apply(stored, order) : new PrintResult.Unknown<>());
+    <T> PrintOrderStepResult<T> changeOwn(
+            String id, BiFunction<PrintOrderEntity, PrintOrder, PrintOrderStepResult<T>> step) {
+        return change(
+                id, (stored, order) -> isOwn(order) ? step.apply(stored, order) : new PrintOrderStepResult.Unknown<>());
     }
 
     <T> T at(OrganisationId brand, Supplier<T> work) {
@@ -130,9 +133,9 @@ class PrintOrderAccess {
     }
 
     /** Publishes a step, and returns the order as it is now. */
-    PrintResult<PrintOrder> publish(PrintOrder order, PrintOrder.PrintState state) {
+    PrintOrderStepResult<PrintOrder> publish(PrintOrder order, PrintOrder.PrintState state) {
         eventPublisher.publish(
                 new PrintOrderChangedEvent(unitOfWork.newId(), order.id(), order.ref(), order.printer(), state));
-        return PrintResult.done(current(order));
+        return PrintOrderStepResult.done(current(order));
     }
 }

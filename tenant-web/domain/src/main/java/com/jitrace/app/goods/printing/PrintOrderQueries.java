@@ -4,8 +4,8 @@ import com.jitrace.app.goods.label.LabelDesign;
 import com.jitrace.app.goods.label.LabelFormat;
 import com.jitrace.app.goods.printing.PrintOrder.PrintState;
 import com.jitrace.app.goods.selection.ItemSet;
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.feature.FeatureUsageProbe;
+import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -127,8 +127,8 @@ class PrintOrderQueries {
     }
 
     @Produces
-    static FeatureUse useOfPrintOrder() {
-        return new FeatureUse(Feature.PRINT_ORDERS, "SELECT 1 FROM print_order");
+    static FeatureUsageProbe useOfPrintOrder() {
+        return new FeatureUsageProbe(OptionalBrandFeature.PRINT_ORDERS, "SELECT 1 FROM print_order");
     }
 
     private List<PrintOrder> where(OrganisationId brand, Sql condition) {

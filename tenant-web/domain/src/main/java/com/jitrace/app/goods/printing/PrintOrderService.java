@@ -9,11 +9,11 @@ import com.jitrace.app.goods.label.LabelPrintCheck;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.approval.ApprovalQuestion;
+import com.jitrace.app.organisation.approval.ApprovalRequestContent;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.BatchQueries;
+import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -36,7 +36,7 @@ public class PrintOrderService {
     private final LabelPreviewService labelPreviewService;
     private final CodeStateSorter codeStateSorter;
     private final ApprovalService approvalService;
-    private final BatchQueries batchQueries;
+    private final BatchLotAndProductQueries batchLotAndProductQueries;
     private final PrintOrderRepository printOrderRepository;
     private final PrintOrderQueries printOrderQueries;
 
@@ -47,7 +47,7 @@ public class PrintOrderService {
             LabelPreviewService labelPreviewService,
             CodeStateSorter codeStateSorter,
             ApprovalService approvalService,
-            BatchQueries batchQueries,
+            BatchLotAndProductQueries batchLotAndProductQueries,
             PrintOrderRepository printOrderRepository,
             PrintOrderQueries printOrderQueries) {
         this.unitOfWork = unitOfWork;
@@ -55,7 +55,7 @@ public class PrintOrderService {
         this.labelPreviewService = labelPreviewService;
         this.codeStateSorter = codeStateSorter;
         this.approvalService = approvalService;
-        this.batchQueries = batchQueries;
+        this.batchLotAndProductQueries = batchLotAndProductQueries;
         this.printOrderRepository = printOrderRepository;
         this.printOrderQueries = printOrderQueries;
     }
@@ -76,48 +76,48 @@ public class PrintOrderService {
     }
 
     /** Cancelled codes in the range are left out. */
-    public PrintResult<Ordered> order(PrintRequest request) {
+    public PrintOrderStepResult<Ordered> order(PrintRequest request) {
         Optional<LabelDesign> design = labelDesignService.find(request.design());
         Optional<String> printer = printerName(request.printer());
         if (design.isEmpty()) {
-            return PrintResult.refused("design", "labels.design-unknown");
+            return PrintOrderStepResult.refused("design", "labels.design-unknown");
         }
         if (printer.isEmpty()) {
-            return PrintResult.refused("printer", "print.printer-unknown");
+            return PrintOrderStepResult.refused("printer", "print.printer-unknown");
         }
         if (request.note().length() > PrintRequest.NOTE_CHARACTERS_MAX) {
-            return PrintResult.refused("note", "print.note-long", PrintRequest.NOTE_CHARACTERS_MAX);
+            return PrintOrderStepResult.refused("note", "print.note-long", PrintRequest.NOTE_CHARACTERS_MAX);
         }
         return switch (labelPreviewService.ofBatch(design.get(), request.ref(), request.lot())) {
-            case LabelPrintCheck.Unprintable not -> new PrintResult.Refused<>(not.faults());
+            case LabelPrintCheck.Unprintable not -> new PrintOrderStepResult.Refused<>(not.faults());
             case LabelPrintCheck.Printable proof ->
                 unitOfWork.inTransaction(() -> store(request, design.get(), proof, printer.get()));
         };
     }
 
-    private PrintResult<Ordered> store(
+    private PrintOrderStepResult<Ordered> store(
             PrintRequest request, LabelDesign design, LabelPrintCheck.Printable proof, String printer) {
-        Optional<CertifiedBatch> found = batchQueries.findBatch(request.ref());
+        Optional<CertifiedBatch> found = batchLotAndProductQueries.findBatch(request.ref());
         if (found.isEmpty()) {
-            return PrintResult.refused("batch", "capture.unknown-batch");
+            return PrintOrderStepResult.refused("batch", "capture.unknown-batch");
         }
         CertifiedBatch batch = found.get();
         int last = request.last().orElse(batch.count() - 1);
         if (request.first() < 0 || last < request.first() || last >= batch.count()) {
-            return PrintResult.refused("first", "capture.range");
+            return PrintOrderStepResult.refused("first", "capture.range");
         }
         ItemSet items = ItemSet.of(batch.ref(), request.first(), last)
                 .without(codeStateSorter.having(
                         batch.ref(), new ItemStateRun.Span(request.first(), last), ItemState.CANCELLED));
         LabelFormat format = request.format();
         if (items.isEmpty() || items.count() > format.labelsMax) {
-            return PrintResult.refused("last", "print.count-bad", format.labelsMax);
+            return PrintOrderStepResult.refused("last", "print.count-bad", format.labelsMax);
         }
         if (request.labelsPerFile() < 1
                 || request.labelsPerFile() > format.labelsPerFileMax
                 || Math.ceilDiv(items.count(), new LabelArchive(proof, format, request.labelsPerFile()).labelsPerFile())
                         > LabelArchive.FILES_MAX) {
-            return PrintResult.refused(
+            return PrintOrderStepResult.refused(
                     "perFile", "print.per-file-bad", format.labelsPerFileMax, LabelArchive.FILES_MAX);
         }
 
@@ -130,11 +130,11 @@ public class PrintOrderService {
                 .with("repeated", orderedBefore(batch.ref()).and(items).count())
                 .with("secret", design.has(LabelDesign.LabelPart.HIDDEN_CODE) ? 1 : 0);
         String approval = approvalService
-                .ask(new ApprovalQuestion(PrintOrder.KIND, batch.ref(), question))
+                .ask(new ApprovalRequestContent(PrintOrder.KIND, batch.ref(), question))
                 .id();
         printOrderRepository.add(new PrintOrderEntity(
                 id, request, design, items, proof.svg(), approval, Instant.ofEpochMilli(unitOfWork.now())));
-        return PrintResult.done(new Ordered(id, approval, proof.warnings()));
+        return PrintOrderStepResult.done(new Ordered(id, approval, proof.warnings()));
     }
 
     /** The approver is told of them: a card may repeat a label's code, but two labels with one code look like a copy. */

@@ -8,7 +8,7 @@ import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.readmodel.BatchQueries;
+import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.chain.entry.CancelStatement;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
@@ -29,7 +29,7 @@ public class PrintRunReportService {
     private final CodeLookup codeLookup;
     private final CodeStateSorter codeStateSorter;
     private final Outbox outbox;
-    private final BatchQueries batchQueries;
+    private final BatchLotAndProductQueries batchLotAndProductQueries;
 
     @Inject
     PrintRunReportService(
@@ -37,12 +37,12 @@ public class PrintRunReportService {
             CodeLookup codeLookup,
             CodeStateSorter codeStateSorter,
             Outbox outbox,
-            BatchQueries batchQueries) {
+            BatchLotAndProductQueries batchLotAndProductQueries) {
         this.printOrderAccess = printOrderAccess;
         this.codeLookup = codeLookup;
         this.codeStateSorter = codeStateSorter;
         this.outbox = outbox;
-        this.batchQueries = batchQueries;
+        this.batchLotAndProductQueries = batchLotAndProductQueries;
     }
 
     /**
@@ -52,17 +52,18 @@ public class PrintRunReportService {
      * @param lines the wasted and unprinted labels: their codes, or numbers like "12, 40-45"
      */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
-    public PrintResult<PrintOrder> report(String id, int printed, List<String> lines) {
+    public PrintOrderStepResult<PrintOrder> report(String id, int printed, List<String> lines) {
         return printOrderAccess.change(id, (stored, order) -> report(stored, order, printed, lines));
     }
 
-    private PrintResult<PrintOrder> report(PrintOrderEntity stored, PrintOrder order, int printed, List<String> lines) {
+    private PrintOrderStepResult<PrintOrder> report(
+            PrintOrderEntity stored, PrintOrder order, int printed, List<String> lines) {
         List<String> entries = WastedLabelList.entries(lines);
         if (!takesReport(order)) {
-            return PrintResult.refused("", "print.no-report");
+            return PrintOrderStepResult.refused("", "print.no-report");
         }
         if (entries.size() > WastedLabelList.ENTRIES_MAX) {
-            return PrintResult.refused("wasted", "print.too-many-entries", WastedLabelList.ENTRIES_MAX);
+            return PrintOrderStepResult.refused("wasted", "print.too-many-entries", WastedLabelList.ENTRIES_MAX);
         }
         Function<Code, OptionalInt> codes = codesOf(order);
         WastedLabelList listed = WastedLabelList.read(entries, order, codes);
@@ -77,7 +78,7 @@ public class PrintRunReportService {
                 .findFirst()
                 .orElse(listed.unknown().isEmpty() ? listed : grouped);
         if (!wasted.faults(order, printed).isEmpty()) {
-            return new PrintResult.Refused<>(wasted.faults(order, printed));
+            return new PrintOrderStepResult.Refused<>(wasted.faults(order, printed));
         }
         stored.report(wasted.items());
         return printOrderAccess.publish(order, PrintOrder.PrintState.REPORTED);
@@ -97,16 +98,16 @@ public class PrintRunReportService {
      * @param reportNumber of the report that the user has seen
      */
     @Allowed(Role.BRAND_ADMIN)
-    public PrintResult<RecordingResult.Waiting> accept(String id, int reportNumber) {
+    public PrintOrderStepResult<RecordingResult.Waiting> accept(String id, int reportNumber) {
         return printOrderAccess.changeOwn(id, (stored, order) -> {
             if (order.report().filter(report -> report.number() == reportNumber).isEmpty()) {
-                return PrintResult.refused("report", "print.report-changed");
+                return PrintOrderStepResult.refused("report", "print.report-changed");
             }
             Optional<ItemSet> unused = codeStateSorter.untouched(order).map(order.wasted()::and);
             if (unused.isEmpty()) {
-                return PrintResult.refused("", "print.busy");
+                return PrintOrderStepResult.refused("", "print.busy");
             }
-            String party = batchQueries.batchOf(order.ref()).brand();
+            String party = batchLotAndProductQueries.batchOf(order.ref()).brand();
             List<Long> submissions = new ArrayList<>();
             for (GoodsSelection.OfRanges portion : ItemRanges.portions(unused.get())) {
                 CancelStatement cancel = new CancelStatement(
@@ -118,7 +119,7 @@ public class PrintRunReportService {
                 stored.acceptReport();
                 printOrderAccess.publish(order, PrintOrder.PrintState.CLOSED);
             }
-            return PrintResult.done(
+            return PrintOrderStepResult.done(
                     new RecordingResult.Waiting(submissions, unused.get().count()));
         });
     }

@@ -7,7 +7,7 @@ import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -26,8 +26,8 @@ class WastedCodesRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
-        return procedure == Movement.Procedure.PLAIN && act == AuthorisedAct.RELEASE;
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisableAct act) {
+        return procedure == Movement.Procedure.PLAIN && act == AuthorisableAct.RELEASE;
     }
 
     @Override

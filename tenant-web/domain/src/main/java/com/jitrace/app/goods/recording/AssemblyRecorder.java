@@ -9,7 +9,7 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.text.DayParser;
 import com.jitrace.chain.entry.AssembleStatement;
 import com.jitrace.chain.entry.AssemblyStatement;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.CommissionStatement;
 import com.jitrace.chain.entry.CountedPartsStatement;
@@ -17,7 +17,7 @@ import com.jitrace.chain.entry.DestroyStatement;
 import com.jitrace.chain.entry.DisassembleStatement;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.IndexRanges;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -79,7 +79,10 @@ public class AssemblyRecorder {
      * @param alongside runs in the transaction that records it
      */
     public record Work(
-            AssemblySnapshot.Piece item, List<AssemblySnapshot.Piece> parts, List<Amount> counted, Runnable alongside) {
+            AssemblyItemAndPartsState.Piece item,
+            List<AssemblyItemAndPartsState.Piece> parts,
+            List<Amount> counted,
+            Runnable alongside) {
         /** The parts with codes, as entries name them. */
         public List<BatchItems> items() {
             Map<String, TreeSet<Integer>> indices = new TreeMap<>();
@@ -117,14 +120,14 @@ public class AssemblyRecorder {
      * @param item the share that names the item
      */
     public RecordingResult build(
-            SignedInUser who, AuthorisedAct act, Optional<PlaceInput> where, SelectionBrandShare item, Work work) {
+            SignedInUser who, AuthorisableAct act, Optional<PlaceInput> where, SelectionBrandShare item, Work work) {
         SelectionBrandShare share = new SelectionBrandShare(
                 item.party(),
                 item.own(),
                 item.goods(),
                 work.products(),
                 work.parts().size());
-        ItemName name = new ItemName(work.item().ref(), work.item().index());
+        ItemReference name = new ItemReference(work.item().ref(), work.item().index());
         AssemblyStatement.Parts parts = new AssemblyStatement.Parts(
                 work.items(),
                 work.counted().stream()
@@ -133,7 +136,7 @@ public class AssemblyRecorder {
                         .toList());
         return eventRecorder.write(who, eventRecorder.now(act, where), List.of(share), (one, details) -> {
             work.alongside().run();
-            Statement built = act == AuthorisedAct.ASSEMBLE
+            Statement built = act == AuthorisableAct.ASSEMBLE
                     ? new AssembleStatement(name, parts, details)
                     : new DisassembleStatement(name, parts, details);
             return work.item().state().status().equals(ItemState.ISSUED)
@@ -145,7 +148,7 @@ public class AssemblyRecorder {
     public RecordingResult scrap(SignedInUser who, Optional<PlaceInput> where, List<SelectionBrandShare> items) {
         return eventRecorder.write(
                 who,
-                eventRecorder.now(AuthorisedAct.DESTROY, where),
+                eventRecorder.now(AuthorisableAct.DESTROY, where),
                 items,
                 (share, details) -> List.of(new DestroyStatement(share.goods(), details)));
     }
@@ -155,7 +158,7 @@ public class AssemblyRecorder {
             SignedInUser who, Optional<PlaceInput> where, SelectionBrandShare pieces, String lot, Flow flow) {
         return eventRecorder.write(
                 who,
-                eventRecorder.now(AuthorisedAct.STOCK, where),
+                eventRecorder.now(AuthorisableAct.STOCK, where),
                 List.of(pieces),
                 (share, details) -> List.of(stock(lot, flow, details)));
     }
@@ -164,7 +167,7 @@ public class AssemblyRecorder {
     public RecordingResult countLabelled(
             SignedInUser who, Optional<PlaceInput> where, SelectionBrandShare pieces, String label, Flow flow) {
         return eventRecorder.write(
-                who, eventRecorder.now(AuthorisedAct.STOCK, where), List.of(pieces), (share, details) -> {
+                who, eventRecorder.now(AuthorisableAct.STOCK, where), List.of(pieces), (share, details) -> {
                     LotRepository.Named named =
                             lotRepository.named(share.products().iterator().next(), label);
                     List<Statement> all = new ArrayList<>();

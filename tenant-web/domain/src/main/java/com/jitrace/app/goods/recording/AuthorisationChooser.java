@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.RefusalReason;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -42,7 +42,7 @@ public class AuthorisationChooser {
     }
 
     /** The authorisation that fits best; empty when the party never had one. */
-    Optional<CertifiedAuthorisation> best(AuthorisedAct act, Optional<PlaceInput> where, SelectionBrandShare share) {
+    Optional<CertifiedAuthorisation> best(AuthorisableAct act, Optional<PlaceInput> where, SelectionBrandShare share) {
         RequiredScope scope = new RequiredScope(act, share.products(), where, clock.millis());
         String party = share.party().id();
         return cache.ifPresent(ReadModelQueries.AUTHORISATIONS, List.of())
@@ -52,12 +52,13 @@ public class AuthorisationChooser {
     }
 
     /** Why the validators would refuse this act; empty when this organisation knows no reason. */
-    public Optional<MovementRefusal> refusal(AuthorisedAct act, Optional<PlaceInput> where, SelectionBrandShare share) {
+    public Optional<MovementRefusal> refusal(
+            AuthorisableAct act, Optional<PlaceInput> where, SelectionBrandShare share) {
         return share.own() ? Optional.empty() : refusal(act, where, share.party(), share.products());
     }
 
     Optional<MovementRefusal> refusal(
-            AuthorisedAct act, Optional<PlaceInput> where, Party partner, Set<String> products) {
+            AuthorisableAct act, Optional<PlaceInput> where, Party partner, Set<String> products) {
         return refusal(
                 cache.get(
                         ReadModelQueries.AUTHORISATIONS,
@@ -93,7 +94,7 @@ public class AuthorisationChooser {
     }
 
     /** What an authorisation has to cover. */
-    record RequiredScope(AuthorisedAct act, Set<String> products, Optional<PlaceInput> where, long time) {}
+    record RequiredScope(AuthorisableAct act, Set<String> products, Optional<PlaceInput> where, long time) {}
 
     /** The authorisation that fits best, the newest among equals; empty when the party never had one. */
     static Optional<CertifiedAuthorisation> authorisation(

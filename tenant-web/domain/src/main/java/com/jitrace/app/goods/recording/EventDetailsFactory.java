@@ -6,7 +6,7 @@ import com.jitrace.app.sync.document.CommitmentFactory;
 import com.jitrace.app.sync.document.CommitmentOpening;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventPlace;
@@ -101,7 +101,7 @@ class EventDetailsFactory {
             EventPlace coarse = EventPlace.of(where.region());
             LocalDate day = event.earlierDay().orElse(TimeZones.day(event.at(), where.region()));
             if (where.city().isEmpty()
-                    && (event.act() != AuthorisedAct.SELL || day.equals(TimeZones.day(event.at(), "")))) {
+                    && (event.act() != AuthorisableAct.SELL || day.equals(TimeZones.day(event.at(), "")))) {
                 return coarse;
             }
             return new EventPlace(

@@ -9,7 +9,7 @@ import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.PackingStatement;
@@ -46,19 +46,19 @@ public class EventRecorder {
      * @param earlierDay of a sale that is older than an entry's time may be; its place commits to that day
      */
     public record Event(
-            AuthorisedAct act,
+            AuthorisableAct act,
             Optional<PlaceInput> where,
             long at,
             Optional<CanonicalJson> document,
             Optional<LocalDate> earlierDay) {
-        public Event(AuthorisedAct act, Optional<PlaceInput> where, long at, Optional<CanonicalJson> document) {
+        public Event(AuthorisableAct act, Optional<PlaceInput> where, long at, Optional<CanonicalJson> document) {
             this(act, where, at, document, Optional.empty());
         }
     }
 
     private final Outbox outbox;
     private final PendingGoodsStateReader pendingGoodsStateReader;
-    private final GateOnlyProducts gated;
+    private final GateRequiredProducts gated;
     private final Clock clock;
     private final EventDetailsFactory eventDetailsFactory;
     private final CommitmentOpeningRepository commitmentOpeningRepository;
@@ -67,7 +67,7 @@ public class EventRecorder {
     EventRecorder(
             Outbox outbox,
             PendingGoodsStateReader pendingGoodsStateReader,
-            GateOnlyProducts gated,
+            GateRequiredProducts gated,
             Clock clock,
             EventDetailsFactory eventDetailsFactory,
             CommitmentOpeningRepository commitmentOpeningRepository) {
@@ -79,7 +79,7 @@ public class EventRecorder {
         this.commitmentOpeningRepository = commitmentOpeningRepository;
     }
 
-    public Event now(AuthorisedAct act, Optional<PlaceInput> where) {
+    public Event now(AuthorisableAct act, Optional<PlaceInput> where) {
         return new Event(act, where, clock.millis(), Optional.empty());
     }
 
@@ -91,10 +91,10 @@ public class EventRecorder {
     public RecordingResult write(
             SignedInUser who, Event event, List<SelectionBrandShare> shares, StatementFactory factory) {
         if (isForGate(event.act(), shares)) {
-            return new RecordingResult.NotRecorded(List.of(new MovementRefusal("", GateOnlyProducts.ONLY_AT_GATE)));
+            return new RecordingResult.NotRecorded(List.of(new MovementRefusal("", GateRequiredProducts.ONLY_AT_GATE)));
         }
         Entries entries = begin(event.act().written());
-        if (event.act() == AuthorisedAct.SHIP || event.act() == AuthorisedAct.RECEIVE) {
+        if (event.act() == AuthorisableAct.SHIP || event.act() == AuthorisableAct.RECEIVE) {
             PendingGoodsState goods = pendingGoodsStateReader.read(new PendingGoodsStateReader.Wanted(
                     SelectionBrandShare.itemsOf(shares), SelectionBrandShare.unitsOf(shares), true));
             new WholeUnitFinder(goods, event.act(), shares)
@@ -107,8 +107,8 @@ public class EventRecorder {
     }
 
     /** The pallet off which a case is taken before it is shipped alone. */
-    public static Optional<String> palletLeft(PendingGoodsState goods, AuthorisedAct act, SelectionBrandShare share) {
-        return share.unit().map(goods::around).filter(pallet -> act == AuthorisedAct.SHIP && !pallet.isEmpty());
+    public static Optional<String> palletLeft(PendingGoodsState goods, AuthorisableAct act, SelectionBrandShare share) {
+        return share.unit().map(goods::around).filter(pallet -> act == AuthorisableAct.SHIP && !pallet.isEmpty());
     }
 
     /** @param subject the kind of decision, as users see it in the outbox */
@@ -139,7 +139,7 @@ public class EventRecorder {
 
         private final String subject;
         private final EventDetailsFactory.Series details;
-        private final Map<String, StatementSplitter> byParty = new LinkedHashMap<>();
+        private final Map<String, StatementBatchPartitioner> byParty = new LinkedHashMap<>();
         private boolean neverAuthorised;
         private int items;
 
@@ -160,10 +160,10 @@ public class EventRecorder {
             pallet.ifPresent(around -> statements.add(new UnpackStatement(
                     around,
                     PackingStatement.Contents.of(share.unit().orElseThrow()),
-                    details.of(new Event(AuthorisedAct.UNPACK, event.where(), event.at(), Optional.empty()), share)
+                    details.of(new Event(AuthorisableAct.UNPACK, event.where(), event.at(), Optional.empty()), share)
                             .orElseThrow())));
             statements.addAll(factory.statements(share, found.get()));
-            byParty.computeIfAbsent(share.party().id(), party -> new StatementSplitter())
+            byParty.computeIfAbsent(share.party().id(), party -> new StatementBatchPartitioner())
                     .add(statements);
             items += share.count();
         }
@@ -195,8 +195,8 @@ public class EventRecorder {
     }
 
     /** Products with a receiving gate may be received only there. */
-    public boolean isForGate(AuthorisedAct act, List<SelectionBrandShare> shares) {
-        return act == AuthorisedAct.RECEIVE
+    public boolean isForGate(AuthorisableAct act, List<SelectionBrandShare> shares) {
+        return act == AuthorisableAct.RECEIVE
                 && gated.any(shares.stream()
                         .flatMap(share -> share.products().stream())
                         .collect(Collectors.toSet()));

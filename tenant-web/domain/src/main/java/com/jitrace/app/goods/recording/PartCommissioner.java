@@ -6,13 +6,13 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.UnauthorisedRegion;
+import com.jitrace.app.goods.selection.AccessCheckedCodeResolver;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
-import com.jitrace.app.goods.selection.VisibleCodeReader;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.CommissionStatement;
 import com.jitrace.chain.entry.EventDetails;
@@ -50,7 +50,7 @@ public class PartCommissioner {
     /** The party that signs, and the product. */
     public record Role(Party party, boolean own, String product) {}
 
-    private final VisibleCodeReader visibleCodeReader;
+    private final AccessCheckedCodeResolver accessCheckedCodeResolver;
     private final EventRecorder eventRecorder;
     private final AuthorisationChooser authorisationChooser;
     private final Outbox outbox;
@@ -58,12 +58,12 @@ public class PartCommissioner {
 
     @Inject
     PartCommissioner(
-            VisibleCodeReader visibleCodeReader,
+            AccessCheckedCodeResolver accessCheckedCodeResolver,
             EventRecorder eventRecorder,
             AuthorisationChooser authorisationChooser,
             Outbox outbox,
             EventDetailsFactory eventDetailsFactory) {
-        this.visibleCodeReader = visibleCodeReader;
+        this.accessCheckedCodeResolver = accessCheckedCodeResolver;
         this.eventRecorder = eventRecorder;
         this.authorisationChooser = authorisationChooser;
         this.outbox = outbox;
@@ -72,17 +72,17 @@ public class PartCommissioner {
 
     /** The codes of typed or scanned texts, which may be links or adopted serials. */
     public Map<String, Code> read(OrganisationId self, List<String> typed) {
-        return visibleCodeReader.read(self, typed);
+        return accessCheckedCodeResolver.read(self, typed);
     }
 
     /** The items of these codes; codes of brands for which the organisation does not work are left out. */
     public Map<Code, IssuedItem> locate(OrganisationId self, Collection<Code> codes) {
-        return visibleCodeReader.locate(self, codes);
+        return accessCheckedCodeResolver.locate(self, codes);
     }
 
     /** A batch, if the organisation works for its brand. */
     public Optional<IssuedBatch> findBatch(OrganisationId self, String ref) {
-        return visibleCodeReader.findBatch(self, ref);
+        return accessCheckedCodeResolver.findBatch(self, ref);
     }
 
     /** Present if the party may commission, but not at this place: the chain would refuse each entry. */
@@ -90,7 +90,7 @@ public class PartCommissioner {
         return role.own()
                 ? Optional.empty()
                 : authorisationChooser
-                        .refusal(AuthorisedAct.COMMISSION, where, role.party(), Set.of(role.product()))
+                        .refusal(AuthorisableAct.COMMISSION, where, role.party(), Set.of(role.product()))
                         .flatMap(MovementRefusal::region);
     }
 
@@ -104,14 +104,14 @@ public class PartCommissioner {
                 Set.of(role.product()),
                 pieces.stream().mapToInt(Piece::count).sum());
         Optional<EventDetails> details =
-                eventDetailsFactory.of(eventRecorder.now(AuthorisedAct.COMMISSION, where), share);
+                eventDetailsFactory.of(eventRecorder.now(AuthorisableAct.COMMISSION, where), share);
         if (details.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(outbox.add(
                 who.organisation(),
                 role.party().id(),
-                AuthorisedAct.COMMISSION.written(),
+                AuthorisableAct.COMMISSION.written(),
                 who,
                 entries(role.party().id(), pieces, details.get())));
     }

@@ -33,7 +33,7 @@ public sealed interface GoodsSelection {
         return this instanceof Codes || this instanceof Found;
     }
 
-    /** Codes that the door has looked up already, by {@link VisibleCodeReader}, and units by their SSCC or id. */
+    /** Codes that the door has looked up already, by {@link AccessCheckedCodeResolver}, and units by their SSCC or id. */
     record Found(List<IssuedItem> items, List<String> units) implements GoodsSelection {
         public static Found of(IssuedItem item) {
             return new Found(List.of(item), List.of());

@@ -37,13 +37,14 @@ public final class SelectedItems {
 
     private SelectedItems() {}
 
-    public static SelectedItems of(GoodsSelection selection, OrganisationId self, VisibleCodeReader visibleCodeReader) {
+    public static SelectedItems of(
+            GoodsSelection selection, OrganisationId self, AccessCheckedCodeResolver accessCheckedCodeResolver) {
         SelectedItems selected = new SelectedItems();
         switch (selection) {
-            case GoodsSelection.Codes codes -> selected.addCodes(codes.typed(), self, visibleCodeReader);
+            case GoodsSelection.Codes codes -> selected.addCodes(codes.typed(), self, accessCheckedCodeResolver);
             case GoodsSelection.Found found -> found.items().forEach(selected::addItem);
-            case GoodsSelection.OfRanges some -> selected.addItems(some.items(), self, visibleCodeReader);
-            case GoodsSelection.Range range -> selected.addRange(range, self, visibleCodeReader);
+            case GoodsSelection.OfRanges some -> selected.addItems(some.items(), self, accessCheckedCodeResolver);
+            case GoodsSelection.Range range -> selected.addRange(range, self, accessCheckedCodeResolver);
             case GoodsSelection.OfUnit unit -> {
                 // it names no item
             }
@@ -51,7 +52,8 @@ public final class SelectedItems {
         return selected;
     }
 
-    private void addCodes(List<String> typed, OrganisationId self, VisibleCodeReader visibleCodeReader) {
+    private void addCodes(
+            List<String> typed, OrganisationId self, AccessCheckedCodeResolver accessCheckedCodeResolver) {
         if (typed.isEmpty()) {
             refusals.add(new MovementRefusal("", "capture.no-items"));
         }
@@ -69,9 +71,11 @@ public final class SelectedItems {
                     read::add,
                     () -> refusals.add(new MovementRefusal(
                             text,
-                            Sscc.isMeant(text) ? "capture.sscc-check" : mistyped(text, self, visibleCodeReader))));
+                            Sscc.isMeant(text)
+                                    ? "capture.sscc-check"
+                                    : mistyped(text, self, accessCheckedCodeResolver))));
         }
-        Map<Code, IssuedItem> located = visibleCodeReader.locate(self, read);
+        Map<Code, IssuedItem> located = accessCheckedCodeResolver.locate(self, read);
         for (Code code : read) {
             IssuedItem item = located.get(code);
             if (item == null) {
@@ -80,7 +84,7 @@ public final class SelectedItems {
                 addItem(item);
             }
         }
-        List<MovementRefusal> explained = visibleCodeReader.explained(self, refusals);
+        List<MovementRefusal> explained = accessCheckedCodeResolver.explained(self, refusals);
         refusals.clear();
         refusals.addAll(explained);
     }
@@ -100,7 +104,7 @@ public final class SelectedItems {
         return Sscc.read(text).isPresent() || UNIT.matcher(text.trim()).matches();
     }
 
-    private String mistyped(String text, OrganisationId self, VisibleCodeReader visibleCodeReader) {
+    private String mistyped(String text, OrganisationId self, AccessCheckedCodeResolver accessCheckedCodeResolver) {
         if (ScannedLabelText.hasSeveral(text)) {
             return "capture.several-labels";
         }
@@ -110,13 +114,14 @@ public final class SelectedItems {
             return "capture.unknown-code";
         }
         boolean keyboard = refusals.size() < KEYBOARD_HINTS_MAX
-                && !visibleCodeReader
+                && !accessCheckedCodeResolver
                         .locate(self, ScannedLabelText.onOtherKeyboards(text))
                         .isEmpty();
         return keyboard ? "capture.keyboard" : "capture.mistyped";
     }
 
-    private void addItems(List<BatchItems> items, OrganisationId self, VisibleCodeReader visibleCodeReader) {
+    private void addItems(
+            List<BatchItems> items, OrganisationId self, AccessCheckedCodeResolver accessCheckedCodeResolver) {
         if (items.isEmpty()) {
             refusals.add(new MovementRefusal("", "capture.no-items"));
         }
@@ -125,7 +130,7 @@ public final class SelectedItems {
             return;
         }
         for (BatchItems some : items) {
-            visibleCodeReader
+            accessCheckedCodeResolver
                     .findBatch(self, some.batch())
                     .ifPresentOrElse(
                             batch -> add(batch, some.ranges()),
@@ -138,8 +143,9 @@ public final class SelectedItems {
         products.computeIfAbsent(batch.brand(), brand -> new TreeSet<>()).add(batch.productId());
     }
 
-    private void addRange(GoodsSelection.Range range, OrganisationId self, VisibleCodeReader visibleCodeReader) {
-        Optional<IssuedBatch> batch = visibleCodeReader.findBatch(self, range.ref());
+    private void addRange(
+            GoodsSelection.Range range, OrganisationId self, AccessCheckedCodeResolver accessCheckedCodeResolver) {
+        Optional<IssuedBatch> batch = accessCheckedCodeResolver.findBatch(self, range.ref());
         if (batch.isEmpty()) {
             refusals.add(new MovementRefusal(range.ref(), "capture.unknown-batch"));
         } else if (range.first() < 0

@@ -27,24 +27,24 @@ import java.util.stream.Collectors;
 public class SelectionResolver {
 
     private final OrganisationDirectory organisationDirectory;
-    private final VisibleCodeReader visibleCodeReader;
+    private final AccessCheckedCodeResolver accessCheckedCodeResolver;
     private final UnitContentFinder unitContentFinder;
 
     @Inject
     SelectionResolver(
             OrganisationDirectory organisationDirectory,
-            VisibleCodeReader visibleCodeReader,
+            AccessCheckedCodeResolver accessCheckedCodeResolver,
             UnitContentFinder unitContentFinder) {
         this.organisationDirectory = organisationDirectory;
-        this.visibleCodeReader = visibleCodeReader;
+        this.accessCheckedCodeResolver = accessCheckedCodeResolver;
         this.unitContentFinder = unitContentFinder;
     }
 
-    /** The selection with its texts {@linkplain VisibleCodeReader#translate in plain form}. */
+    /** The selection with its texts {@linkplain AccessCheckedCodeResolver#translate in plain form}. */
     public GoodsSelection translated(OrganisationId self, GoodsSelection selection) {
         if (selection instanceof GoodsSelection.Codes(List<String> typed)
                 && typed.size() <= GoodsSelection.Codes.CODES_MAX) {
-            Map<String, String> plain = visibleCodeReader.translate(self, typed);
+            Map<String, String> plain = accessCheckedCodeResolver.translate(self, typed);
             return new GoodsSelection.Codes(
                     typed.stream().map(text -> plain.getOrDefault(text, text)).toList());
         }
@@ -82,7 +82,7 @@ public class SelectionResolver {
 
     /** The items that a translated selection names one by one. Scattered codes can take several shares; ranges must fit into one entry. */
     public ResolvedSelection withoutUnits(OrganisationId self, GoodsSelection selection) {
-        SelectedItems selected = SelectedItems.of(selection, self, visibleCodeReader);
+        SelectedItems selected = SelectedItems.of(selection, self, accessCheckedCodeResolver);
         List<MovementRefusal> refusals = new ArrayList<>(selected.refusals());
         List<SelectionBrandShare> shares = new ArrayList<>();
         selected.byBrand().forEach((brand, some) -> {
@@ -146,7 +146,7 @@ public class SelectionResolver {
             Consumer<MovementRefusal> wrong) {
         List<BatchItems> items = content.map(UnitContentFinder.Content::items).orElse(List.of());
         List<IssuedBatch> batches = items.stream()
-                .flatMap(some -> visibleCodeReader.findBatch(self, some.batch()).stream())
+                .flatMap(some -> accessCheckedCodeResolver.findBatch(self, some.batch()).stream())
                 .toList();
         if (batches.isEmpty()) {
             wrong.accept(new MovementRefusal(

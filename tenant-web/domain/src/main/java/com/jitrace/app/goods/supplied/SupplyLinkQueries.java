@@ -3,7 +3,7 @@ package com.jitrace.app.goods.supplied;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -31,7 +31,7 @@ public class SupplyLinkQueries {
     }
 
     /** Repeatable. */
-    public void add(String party, SuppliedItemMapping pairs) {
+    public void add(String party, StandInItemMapping pairs) {
         Sql.of(
                         "INSERT INTO supply_link (stand_in_ref, party, ref, first_index, last_index, items, taken_back) VALUES (?, '') ON DUPLICATE KEY UPDATE ref = ref",
                         List.of(
@@ -45,13 +45,13 @@ public class SupplyLinkQueries {
     }
 
     /** The chain has the stand-ins, so warnings can name them. */
-    public void markIssued(SuppliedItemMapping pairs) {
+    public void markIssued(StandInItemMapping pairs) {
         Sql.of("UPDATE supply_link SET issued = TRUE WHERE stand_in_ref = ?", pairs.standInRef())
                 .execute(session);
     }
 
     /** @param cameBack whether the goods had really left */
-    public void storeTakenBack(SuppliedItemMapping pairs, boolean cameBack) {
+    public void storeTakenBack(StandInItemMapping pairs, boolean cameBack) {
         Sql.of(
                         "UPDATE supply_link SET taken_back = ?, came_back = ? WHERE stand_in_ref = ?",
                         pairs.takenBack().toByteArray(),
@@ -61,7 +61,7 @@ public class SupplyLinkQueries {
     }
 
     /** Empty if its supply was voided. */
-    public Optional<ItemName> standInOf(String ref, int index) {
+    public Optional<ItemReference> standInOf(String ref, int index) {
         return where(standing(ref, new ItemStateRun.Span(index, index))).stream()
                 .flatMap(pairs -> pairs.standInOf(index).stream())
                 .findFirst();
@@ -75,7 +75,7 @@ public class SupplyLinkQueries {
     }
 
     /** The stand-ins of a new pairing whose originals this customer has sent back before. */
-    public BitSet sentBackBefore(String party, SuppliedItemMapping next) {
+    public BitSet sentBackBefore(String party, StandInItemMapping next) {
         BitSet returned = new BitSet();
         where(Sql.of("came_back AND party = ? AND ?", party, overlapping(next.ref(), next.span())))
                 .forEach(pairs -> returned.or(pairs.originalsOf(pairs.takenBack())));
@@ -86,12 +86,12 @@ public class SupplyLinkQueries {
         return Sql.of("SELECT DISTINCT party FROM supply_link ORDER BY party").texts(session);
     }
 
-    public List<SuppliedItemMapping> issuedTo(String party, Collection<String> refs) {
+    public List<StandInItemMapping> issuedTo(String party, Collection<String> refs) {
         return where(Sql.of("issued AND party = ? AND ref IN (?)", party, refs));
     }
 
     /** Those whose stand-ins the chain has. */
-    public List<SuppliedItemMapping> voided(String party) {
+    public List<StandInItemMapping> voided(String party) {
         return where(Sql.of("issued AND voided_at > 0 AND party = ?", party));
     }
 
@@ -106,7 +106,7 @@ public class SupplyLinkQueries {
     }
 
     /** In milliseconds since 1970; empty while the supply stands. */
-    public Optional<Long> voidedAt(SuppliedItemMapping pairs) {
+    public Optional<Long> voidedAt(StandInItemMapping pairs) {
         return Sql.of("SELECT voided_at FROM supply_link WHERE stand_in_ref = ? AND voided_at > 0", pairs.standInRef())
                 .first(session, row -> row.getLong("voided_at"));
     }
@@ -119,7 +119,7 @@ public class SupplyLinkQueries {
         return Sql.of("ref = ? AND first_index <= ? AND last_index >= ?", ref, items.last(), items.first());
     }
 
-    private List<SuppliedItemMapping> where(Sql condition) {
-        return Sql.of("SELECT * FROM supply_link WHERE ?", condition).list(session, SupplyLinkRepository::pairing);
+    private List<StandInItemMapping> where(Sql condition) {
+        return Sql.of("SELECT * FROM supply_link WHERE ?", condition).list(session, StandInPairingRepository::pairing);
     }
 }

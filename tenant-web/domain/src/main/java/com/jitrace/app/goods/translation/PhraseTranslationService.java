@@ -15,17 +15,17 @@ import java.util.List;
 @Allowed(Role.BRAND_ADMIN)
 public class PhraseTranslationService {
     private final UnitOfWork unitOfWork;
-    private final BrandPhraseRepository brandPhraseRepository;
+    private final BrandTextTranslationRepository brandTextTranslationRepository;
 
     @Inject
-    PhraseTranslationService(UnitOfWork unitOfWork, BrandPhraseRepository brandPhraseRepository) {
+    PhraseTranslationService(UnitOfWork unitOfWork, BrandTextTranslationRepository brandTextTranslationRepository) {
         this.unitOfWork = unitOfWork;
-        this.brandPhraseRepository = brandPhraseRepository;
+        this.brandTextTranslationRepository = brandTextTranslationRepository;
     }
 
     public ListRows<TranslatedBrandText> page(ListQuery query) {
 
-        return unitOfWork.inTransaction(() -> brandPhraseRepository.page(query));
+        return unitOfWork.inTransaction(() -> brandTextTranslationRepository.page(query));
     }
 
     /** Returns why nothing was stored. */
@@ -37,14 +37,14 @@ public class PhraseTranslationService {
             return List.of();
         }
         return unitOfWork.inTransaction(() -> {
-            brandPhraseRepository.store(List.of(phrase));
+            brandTextTranslationRepository.store(List.of(phrase));
             return List.of();
         });
     }
 
     public void remove(String id) {
         unitOfWork.inTransaction(() -> {
-            brandPhraseRepository.delete(id);
+            brandTextTranslationRepository.delete(id);
             return true;
         });
     }

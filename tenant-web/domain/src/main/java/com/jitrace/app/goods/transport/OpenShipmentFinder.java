@@ -26,16 +26,16 @@ class OpenShipmentFinder {
     private static final int RANGES_MAX = 20_000;
 
     /** @param lastLeaf no step up to this one has ended any of them */
-    record Found(List<OpenShipment> shipments, long lastLeaf) {}
+    record Found(List<ShipmentWithoutTransport> shipments, long lastLeaf) {}
 
-    private record Left(TransportItemRepository.Shipped shipped, int first, int last) {}
+    private record Left(TransportedGoodsRepository.Shipped shipped, int first, int last) {}
 
     private final UnitOfWork unitOfWork;
     private final OrganisationDirectory organisationDirectory;
     private final Projector projector;
     private final UnitLabelRepository unitLabelRepository;
     private final DespatchRepository despatchRepository;
-    private final TransportItemRepository transportItemRepository;
+    private final TransportedGoodsRepository transportedGoodsRepository;
     private final PartnershipRepository partnershipRepository;
     private final ItemEventRepository itemEventRepository;
 
@@ -46,7 +46,7 @@ class OpenShipmentFinder {
             Projector projector,
             UnitLabelRepository unitLabelRepository,
             DespatchRepository despatchRepository,
-            TransportItemRepository transportItemRepository,
+            TransportedGoodsRepository transportedGoodsRepository,
             PartnershipRepository partnershipRepository,
             ItemEventRepository itemEventRepository) {
         this.unitOfWork = unitOfWork;
@@ -54,7 +54,7 @@ class OpenShipmentFinder {
         this.projector = projector;
         this.unitLabelRepository = unitLabelRepository;
         this.despatchRepository = despatchRepository;
-        this.transportItemRepository = transportItemRepository;
+        this.transportedGoodsRepository = transportedGoodsRepository;
         this.partnershipRepository = partnershipRepository;
         this.itemEventRepository = itemEventRepository;
     }
@@ -77,15 +77,15 @@ class OpenShipmentFinder {
 
     /** An item belongs to the newest of its shipments. */
     private List<Left> onTheWay(Party party, long lastLeaf) {
-        List<TransportItemRepository.Shipped> rows = transportItemRepository.shippedSince(
+        List<TransportedGoodsRepository.Shipped> rows = transportedGoodsRepository.shippedSince(
                 unitOfWork.now() - Transport.OPEN_MAX.toMillis(), lastLeaf, RANGES_MAX);
         Map<String, BitSet> moving = new HashMap<>();
-        transportItemRepository
+        transportedGoodsRepository
                 .runsOnTheWay(rows)
                 .forEach(run -> moving.computeIfAbsent(run.ref() + run.addressee(), key -> new BitSet())
                         .set(run.firstIndex(), run.lastIndex() + 1));
         List<Left> all = new ArrayList<>();
-        for (TransportItemRepository.Shipped row : rows) {
+        for (TransportedGoodsRepository.Shipped row : rows) {
             BitSet items = moving.getOrDefault(row.ref() + row.toParty(), new BitSet());
             boolean own = party.tenant().equals(party.organisation())
                     || List.of(row.author(), row.toParty()).contains(party.id());
@@ -101,8 +101,8 @@ class OpenShipmentFinder {
     }
 
     /** Despatch numbers and labels are those that the party itself knows. */
-    private List<OpenShipment> grouped(Party party, List<Left> route) {
-        TransportItemRepository.Shipped any = route.getFirst().shipped();
+    private List<ShipmentWithoutTransport> grouped(Party party, List<Left> route) {
+        TransportedGoodsRepository.Shipped any = route.getFirst().shipped();
         String sender = name(party.tenant(), any.author());
         String receiver = name(party.tenant(), any.toParty());
         return unitOfWork.readDatabaseOf(party.organisation(), () -> {
@@ -125,7 +125,7 @@ class OpenShipmentFinder {
                             " " + Duration.ofMillis(left.shipped().shippedAt()).toMinutes())))
                     .values()
                     .stream()
-                    .map(group -> new OpenShipment(
+                    .map(group -> new ShipmentWithoutTransport(
                             party.tenant(),
                             any.author(),
                             sender,

@@ -7,8 +7,8 @@ import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -29,7 +29,7 @@ class TransportEndListener implements DomainEventListener {
     private static final Set<String> ENDING_ACTS = Set.of("receive", "ship", "correct", "cancel", "destroy");
     private static final int COMPARED_POINTS_MAX = 2_000;
 
-    private record Progress(Optional<ItemEvent> firstReceipt, boolean anyOnTheWay) {}
+    private record Progress(Optional<ItemJourneyStep> firstReceipt, boolean anyOnTheWay) {}
 
     private final Databases databases;
     private final EventPublisher eventPublisher;
@@ -37,7 +37,7 @@ class TransportEndListener implements DomainEventListener {
     private final TransportRepository transportRepository;
     private final WaypointRepository waypointRepository;
     private final ItemEventRepository itemEventRepository;
-    private final TransportItemRepository transportItemRepository;
+    private final TransportedGoodsRepository transportedGoodsRepository;
 
     @Inject
     TransportEndListener(
@@ -47,8 +47,8 @@ class TransportEndListener implements DomainEventListener {
             TransportRepository transportRepository,
             WaypointRepository waypointRepository,
             ItemEventRepository itemEventRepository,
-            TransportItemRepository transportItemRepository) {
-        this.transportItemRepository = transportItemRepository;
+            TransportedGoodsRepository transportedGoodsRepository) {
+        this.transportedGoodsRepository = transportedGoodsRepository;
         this.databases = databases;
         this.eventPublisher = eventPublisher;
         this.clock = clock;
@@ -65,7 +65,7 @@ class TransportEndListener implements DomainEventListener {
     @Override
     public Set<String> types() {
         return Stream.concat(
-                        Stream.of(TransportChangedEvent.TYPE),
+                        Stream.of(TransportRecheckDueEvent.TYPE),
                         ENDING_ACTS.stream().map(act -> "entry." + act))
                 .collect(Collectors.toSet());
     }
@@ -77,19 +77,20 @@ class TransportEndListener implements DomainEventListener {
 
     @Override
     public boolean mayConcern(OrganisationId organisation, List<StoredEvent> together) {
-        return together.stream().anyMatch(event -> event.type().equals(TransportChangedEvent.TYPE))
+        return together.stream().anyMatch(event -> event.type().equals(TransportRecheckDueEvent.TYPE))
                 || !carrying(organisation, together).isEmpty();
     }
 
     /** The open transports with items of these entries. */
     private List<String> carrying(OrganisationId organisation, List<StoredEvent> entries) {
-        return databases.readOnly(organisation, () -> transportItemRepository.carryingEntries(entries, clock.millis()));
+        return databases.readOnly(
+                organisation, () -> transportedGoodsRepository.carryingEntries(entries, clock.millis()));
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
-        List<String> touched = event.type().equals(TransportChangedEvent.TYPE)
-                ? List.of(event.as(TransportChangedEvent.class).transport())
+        List<String> touched = event.type().equals(TransportRecheckDueEvent.TYPE)
+                ? List.of(event.as(TransportRecheckDueEvent.class).transport())
                 : carrying(organisation, List.of(event));
         touched.forEach(id -> databases.inTransaction(organisation, () -> {
             transportRepository.lock(id).ifPresent(this::review);
@@ -112,24 +113,24 @@ class TransportEndListener implements DomainEventListener {
             locked.end(Instant.ofEpochMilli(clock.millis()));
         }
         if (receiptKm != transport.receiptKm()) {
-            eventPublisher.publish(new TransportJudgedEvent(
+            eventPublisher.publish(new TransportPlausibilityChangedEvent(
                     transport.id(), transport.points(), transport.jumpKm(), receiptKm, !transport.isImplausible()));
         }
     }
 
     private Progress progress(Transport transport) {
-        ItemSet left = TransportItems.pieces(transportItemRepository.items(transport.id()));
-        List<ItemEvent> steps = left.stretches().stream()
+        ItemSet left = TransportItems.pieces(transportedGoodsRepository.items(transport.id()));
+        List<ItemJourneyStep> steps = left.stretches().stream()
                 .collect(Collectors.groupingBy(
                         ItemSet.Stretch::ref, Collectors.mapping(ItemSet.Stretch::span, Collectors.toList())))
                 .entrySet()
                 .stream()
                 .flatMap(batch -> itemEventRepository.near(batch.getKey(), batch.getValue(), Long.MAX_VALUE).stream())
                 .filter(step -> step.leafIndex() > transport.sinceLeaf() && ENDING_ACTS.contains(step.act()))
-                .sorted(Comparator.comparingLong(ItemEvent::leafIndex))
+                .sorted(Comparator.comparingLong(ItemJourneyStep::leafIndex))
                 .toList();
-        Optional<ItemEvent> receipt = Optional.empty();
-        for (ItemEvent step : steps) {
+        Optional<ItemJourneyStep> receipt = Optional.empty();
+        for (ItemJourneyStep step : steps) {
             ItemSet named = ItemSet.of(step.ref(), step.first(), step.last());
             if (receipt.isEmpty()
                     && step.act().equals("receive")
@@ -141,7 +142,7 @@ class TransportEndListener implements DomainEventListener {
         return new Progress(receipt, !left.isEmpty());
     }
 
-    private int distanceKm(Transport transport, ItemEvent receipt) {
+    private int distanceKm(Transport transport, ItemJourneyStep receipt) {
         return ImplausibleTravel.distanceKm(
                 waypointRepository.thinned(transport, COMPARED_POINTS_MAX).stream()
                         .map(Waypoint::fix)

@@ -132,18 +132,20 @@ public class TransportEntity {
     /** @param shipments all from one sender to one receiver */
     TransportEntity(
             String id,
-            List<OpenShipment> shipments,
+            List<ShipmentWithoutTransport> shipments,
             ForwarderDetails forwarding,
             String openedBy,
             long sinceLeaf,
             Instant now) {
-        OpenShipment first = Collections.min(shipments, Comparator.comparingLong(OpenShipment::shippedAt));
+        ShipmentWithoutTransport first =
+                Collections.min(shipments, Comparator.comparingLong(ShipmentWithoutTransport::shippedAt));
         this.id = id;
         this.sender = first.sender();
         this.senderName = first.senderName();
         this.receiver = first.receiver();
         this.receiverName = first.receiverName();
-        this.items = shipments.stream().mapToInt(OpenShipment::items).sum();
+        this.items =
+                shipments.stream().mapToInt(ShipmentWithoutTransport::items).sum();
         this.shippedAt = Instant.ofEpochMilli(first.shippedAt());
         this.sinceLeaf = sinceLeaf;
         this.createdAt = now;

@@ -28,8 +28,8 @@ class TransportNotifications {
             NotificationCreator notificationCreator, Databases databases, OrganisationDirectory organisationDirectory) {
         return new Notifier("transport-notifications", notificationCreator)
                 .on(
-                        TransportJudgedEvent.TYPE,
-                        TransportJudgedEvent.class,
+                        TransportPlausibilityChangedEvent.TYPE,
+                        TransportPlausibilityChangedEvent.class,
                         (brand, judged) -> databases
                                 .readOnly(brand, () -> transportRepository.find(judged.transport()))
                                 .flatMap(transport -> new NotificationRecipients.InOrganisations(

@@ -38,7 +38,7 @@ public class TransportQueries {
     private final UnitOfWork unitOfWork;
     private final VisibleTransportQueries visibleTransportQueries;
     private final WaypointAnchorRepository waypointAnchorRepository;
-    private final TransportItemRepository transportItemRepository;
+    private final TransportedGoodsRepository transportedGoodsRepository;
     private final WaypointRepository waypointRepository;
 
     @Inject
@@ -46,12 +46,12 @@ public class TransportQueries {
             UnitOfWork unitOfWork,
             VisibleTransportQueries visibleTransportQueries,
             WaypointAnchorRepository waypointAnchorRepository,
-            TransportItemRepository transportItemRepository,
+            TransportedGoodsRepository transportedGoodsRepository,
             WaypointRepository waypointRepository) {
         this.unitOfWork = unitOfWork;
         this.visibleTransportQueries = visibleTransportQueries;
         this.waypointAnchorRepository = waypointAnchorRepository;
-        this.transportItemRepository = transportItemRepository;
+        this.transportedGoodsRepository = transportedGoodsRepository;
         this.waypointRepository = waypointRepository;
     }
 
@@ -87,7 +87,7 @@ public class TransportQueries {
                                 found,
                                 found.asForwarder()
                                         ? ItemSet.NONE
-                                        : TransportItems.pieces(transportItemRepository.items(id)),
+                                        : TransportItems.pieces(transportedGoodsRepository.items(id)),
                                 waypointRepository.thinned(found.transport(), DRAWN_POINTS_MAX),
                                 waypointAnchorRepository.certifiedPoints(id))));
     }
@@ -115,7 +115,7 @@ public class TransportQueries {
                         one.transport(),
                         TransportItems.pieces(unitOfWork.readDatabaseOf(
                                 one.brand(),
-                                () -> transportItemRepository.items(
+                                () -> transportedGoodsRepository.items(
                                         one.transport().id())))))
                 .toList();
     }

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.transport;
 
 import com.jitrace.app.organisation.grantor.AccessGrantor;
-import com.jitrace.app.organisation.grantor.GrantorColumnQueries;
+import com.jitrace.app.organisation.grantor.AccessGrantorColumnQueries;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
@@ -45,10 +45,11 @@ public interface TransportRepository {
     /** Empty without a link that lasts beyond this time. */
     default Optional<AccessGrantor> linkMaker(String id, long now) {
         return Sql.of(
-                        "SELECT " + GrantorColumnQueries.COLUMNS + " FROM transport WHERE id = ? AND link_until > ?",
+                        "SELECT " + AccessGrantorColumnQueries.COLUMNS
+                                + " FROM transport WHERE id = ? AND link_until > ?",
                         id,
                         now)
-                .first(session(), GrantorColumnQueries::read);
+                .first(session(), AccessGrantorColumnQueries::read);
     }
 
     default void endAllLinks() {

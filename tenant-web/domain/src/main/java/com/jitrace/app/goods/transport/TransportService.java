@@ -35,7 +35,7 @@ public class TransportService {
     private final EventPublisher eventPublisher;
     private final SecurityLog log;
     private final TransportRepository transportRepository;
-    private final TransportItemRepository transportItemRepository;
+    private final TransportedGoodsRepository transportedGoodsRepository;
 
     @Inject
     TransportService(
@@ -46,8 +46,8 @@ public class TransportService {
             EventPublisher eventPublisher,
             SecurityLog log,
             TransportRepository transportRepository,
-            TransportItemRepository transportItemRepository) {
-        this.transportItemRepository = transportItemRepository;
+            TransportedGoodsRepository transportedGoodsRepository) {
+        this.transportedGoodsRepository = transportedGoodsRepository;
         this.log = log;
         this.unitOfWork = unitOfWork;
         this.visibleTransportQueries = visibleTransportQueries;
@@ -58,10 +58,10 @@ public class TransportService {
     }
 
     /** Newest first. */
-    public List<OpenShipment> openShipments() {
+    public List<ShipmentWithoutTransport> openShipments() {
         return visibleTransportQueries.ownParties().stream()
                 .flatMap(party -> openShipmentFinder.of(party).shipments().stream())
-                .sorted(Comparator.comparingLong(OpenShipment::id).reversed())
+                .sorted(Comparator.comparingLong(ShipmentWithoutTransport::id).reversed())
                 .toList();
     }
 
@@ -71,7 +71,7 @@ public class TransportService {
     }
 
     /** Opens one transport for each sender and receiver among the chosen shipments, and gives their ids. */
-    public SaveResult open(Predicate<OpenShipment> chosen, ForwarderDetails typed) {
+    public SaveResult open(Predicate<ShipmentWithoutTransport> chosen, ForwarderDetails typed) {
         return withChecked(typed, Optional.empty(), forwarding -> {
             List<String> ids = new ArrayList<>();
             for (Party party : visibleTransportQueries.ownParties()) {
@@ -90,16 +90,16 @@ public class TransportService {
     }
 
     private Optional<String> store(
-            Party opener, List<OpenShipment> together, long lastLeaf, ForwarderDetails forwarding) {
+            Party opener, List<ShipmentWithoutTransport> together, long lastLeaf, ForwarderDetails forwarding) {
         String id = unitOfWork.newId();
         OrganisationId brand = together.getFirst().brand();
         visibleTransportQueries.announce(id, brand, forwarding.partner());
         return unitOfWork.inDatabaseOf(brand, () -> {
-            if (!transportItemRepository.lockUntaken(together)) {
+            if (!transportedGoodsRepository.lockUntaken(together)) {
                 return Optional.empty();
             }
             transportRepository.add(new TransportEntity(id, together, forwarding, opener.id(), lastLeaf, now()));
-            transportItemRepository.add(id, together);
+            transportedGoodsRepository.add(id, together);
             // of a new transport, only the higher speed is logged
             changes(
                             id,
@@ -108,7 +108,7 @@ public class TransportService {
                             forwarding)
                     .forEach(change ->
                             log.recordAtBrand(brand, unitOfWork.user(), SecurityEvent.Kind.TRANSPORT_CHANGED, change));
-            eventPublisher.publish(new TransportChangedEvent(id, 0));
+            eventPublisher.publish(new TransportRecheckDueEvent(id, 0));
             return Optional.of(id);
         });
     }

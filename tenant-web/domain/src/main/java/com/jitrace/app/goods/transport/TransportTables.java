@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.transport;
 
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.feature.FeatureUsageProbe;
+import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.schema.DatabaseTable;
 import com.jitrace.app.organisation.schema.TableOwner;
 import jakarta.enterprise.context.Dependent;
@@ -36,7 +36,7 @@ class TransportTables implements TableOwner {
     }
 
     @Produces
-    static FeatureUse useOfTransport() {
-        return new FeatureUse(Feature.TRANSPORTS, "SELECT 1 FROM transport");
+    static FeatureUsageProbe useOfTransport() {
+        return new FeatureUsageProbe(OptionalBrandFeature.TRANSPORTS, "SELECT 1 FROM transport");
     }
 }

@@ -5,7 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
-import com.jitrace.app.organisation.grantor.GrantorQueries;
+import com.jitrace.app.organisation.grantor.AccessGrantorValidityQueries;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.partner.PartnershipService;
@@ -33,7 +33,7 @@ public class VisibleTransportQueries {
             Caffeine.newBuilder().maximumSize(BRANDS_CACHED_MAX).build();
     private final UnitOfWork unitOfWork;
     private final PartnershipService partnershipService;
-    private final GrantorQueries grantorQueries;
+    private final AccessGrantorValidityQueries accessGrantorValidityQueries;
     private final Session session;
     private final TransportRepository transportRepository;
 
@@ -41,10 +41,10 @@ public class VisibleTransportQueries {
     VisibleTransportQueries(
             UnitOfWork unitOfWork,
             PartnershipService partnershipService,
-            GrantorQueries grantorQueries,
+            AccessGrantorValidityQueries accessGrantorValidityQueries,
             Session session,
             TransportRepository transportRepository) {
-        this.grantorQueries = grantorQueries;
+        this.accessGrantorValidityQueries = accessGrantorValidityQueries;
         this.unitOfWork = unitOfWork;
         this.partnershipService = partnershipService;
         this.session = session;
@@ -64,7 +64,7 @@ public class VisibleTransportQueries {
 
     /** The newest ones that have any of these items. */
     List<VisibleTransport> carrying(ItemSet items, int rowsMax) {
-        return where(TransportItemRepository.carrying(items, List.of()), rowsMax);
+        return where(TransportedGoodsRepository.carrying(items, List.of()), rowsMax);
     }
 
     /** The newest ones that carry the load and had not ended by this time. */
@@ -74,7 +74,7 @@ public class VisibleTransportQueries {
                         "ends_at >= ? AND (tracking_number IN (?) OR ?)",
                         time,
                         load.trackingNumbers(),
-                        TransportItemRepository.carrying(load.items(), load.units())),
+                        TransportedGoodsRepository.carrying(load.items(), load.units())),
                 rowsMax);
     }
 
@@ -173,14 +173,14 @@ public class VisibleTransportQueries {
 
     /** The signed-in account, as a driver's link stores it. */
     AccessGrantor linkMaker() {
-        return grantorQueries.ofLink(unitOfWork.user());
+        return accessGrantorValidityQueries.ofLink(unitOfWork.user());
     }
 
     /** Whether the transport has a driver's link that has not expired, and whose account still has the right to make one. */
     boolean hasLink(OrganisationId brand, String id) {
         return unitOfWork
                 .readDatabaseOf(brand, () -> transportRepository.linkMaker(id, unitOfWork.now()))
-                .filter(maker -> grantorQueries.holdsLink(maker, LINK_MAKERS))
+                .filter(maker -> accessGrantorValidityQueries.holdsLink(maker, LINK_MAKERS))
                 .isPresent();
     }
 

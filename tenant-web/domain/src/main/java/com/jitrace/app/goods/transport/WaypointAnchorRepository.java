@@ -30,12 +30,14 @@ class WaypointAnchorRepository {
 
     private final Session session;
     private final WaypointRepository waypointRepository;
-    private final TransportItemRepository transportItemRepository;
+    private final TransportedGoodsRepository transportedGoodsRepository;
 
     @Inject
     WaypointAnchorRepository(
-            Session session, WaypointRepository waypointRepository, TransportItemRepository transportItemRepository) {
-        this.transportItemRepository = transportItemRepository;
+            Session session,
+            WaypointRepository waypointRepository,
+            TransportedGoodsRepository transportedGoodsRepository) {
+        this.transportedGoodsRepository = transportedGoodsRepository;
         this.session = session;
         this.waypointRepository = waypointRepository;
     }
@@ -88,7 +90,7 @@ class WaypointAnchorRepository {
                 .map(previous -> common.with("previous", previous))
                 .orElseGet(() -> common.with(
                         "entries",
-                        new Json.Array(transportItemRepository.items(transport.id()).stream()
+                        new Json.Array(transportedGoodsRepository.items(transport.id()).stream()
                                 .map(TransportItems::leafIndex)
                                 .distinct()
                                 .sorted()

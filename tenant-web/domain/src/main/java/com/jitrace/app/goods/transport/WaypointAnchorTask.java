@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.OutboxRepository;
-import com.jitrace.chain.entry.NoteStatement;
+import com.jitrace.chain.entry.DocumentCommitmentStatement;
 import com.jitrace.chain.gateway.BatchOutcome;
 import com.jitrace.chain.gateway.ChainGateway;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -88,7 +88,8 @@ class WaypointAnchorTask implements ScheduledTask {
     /** Changes nothing while the chain has not decided. */
     private void advance(OrganisationId brand, String party, WaypointAnchorRepository.OpenNote note) {
         if (note.outboxId() == 0) {
-            waypointAnchorRepository.markSent(note, outbox.addAgain(brand, party, new NoteStatement(note.hash())));
+            waypointAnchorRepository.markSent(
+                    note, outbox.addAgain(brand, party, new DocumentCommitmentStatement(note.hash())));
         } else if (outboxRepository.refused(note.outboxId()).isPresent()) {
             waypointAnchorRepository.sendAgainAt(note, unitOfWork.now() + AFTER_REFUSAL.toMillis());
         } else {

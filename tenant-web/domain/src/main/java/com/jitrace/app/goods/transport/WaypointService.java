@@ -19,7 +19,7 @@ public class WaypointService {
 
     /** Goods as an event names them: by tracking numbers, items, or the labels of shipped units. */
     public record NamedLoad(Set<String> trackingNumbers, ItemSet items, Set<String> units) {
-        private boolean isIn(OpenShipment shipment) {
+        private boolean isIn(ShipmentWithoutTransport shipment) {
             return shipment.goods().stream().map(TransportItems::unit).anyMatch(units::contains)
                     || !TransportItems.pieces(shipment.goods()).and(items).isEmpty();
         }

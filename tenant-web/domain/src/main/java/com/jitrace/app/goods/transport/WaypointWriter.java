@@ -110,11 +110,11 @@ class WaypointWriter {
         locked.addPoints(added, Instant.ofEpochMilli(WaypointAnchorTask.nextTime(now)));
         Transport after = locked.snapshot();
         if (after.jumpKm() > before.jumpKm()) {
-            eventPublisher.publish(new TransportJudgedEvent(
+            eventPublisher.publish(new TransportPlausibilityChangedEvent(
                     after.id(), after.points(), after.jumpKm(), after.receiptKm(), !before.isImplausible()));
         }
         if (after.receivedAt() > 0) {
-            eventPublisher.publish(new TransportChangedEvent(after.id(), after.points()));
+            eventPublisher.publish(new TransportRecheckDueEvent(after.id(), after.points()));
         }
     }
 }

@@ -4,7 +4,7 @@ import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackGoodsStatement;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,12 +23,12 @@ public record ShippedContents(List<String> units, List<BatchItems> furtherItems)
     /** In a transaction on the sender's database. */
     public static ShippedContents of(
             OutboxRepository outboxRepository, UnitRepository unitRepository, List<String> shipped) {
-        Map<String, List<PackStatement>> open =
-                outboxRepository.openPackings().stream().collect(Collectors.groupingBy(PackStatement::unit));
+        Map<String, List<PackGoodsStatement>> open =
+                outboxRepository.openPackings().stream().collect(Collectors.groupingBy(PackGoodsStatement::unit));
         Set<String> units = new LinkedHashSet<>(shipped);
         List<BatchItems> items = new ArrayList<>();
         for (List<String> level = List.copyOf(units); !level.isEmpty(); ) {
-            List<PackStatement> packings = level.stream()
+            List<PackGoodsStatement> packings = level.stream()
                     .flatMap(unit -> open.getOrDefault(unit, List.of()).stream())
                     .toList();
             packings.forEach(one -> items.addAll(one.contents().items()));

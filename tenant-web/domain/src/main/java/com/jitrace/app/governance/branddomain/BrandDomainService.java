@@ -1,7 +1,7 @@
 package com.jitrace.app.governance.branddomain;
 
 import com.jitrace.app.governance.branddomain.BrandDomain.DomainState;
-import com.jitrace.app.governance.customer.CustomerNewsEvent;
+import com.jitrace.app.governance.customer.BrandContractNewsEvent;
 import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -11,7 +11,7 @@ import com.jitrace.app.organisation.domainvalidation.DomainName;
 import com.jitrace.app.organisation.domainvalidation.DomainTokenLookup;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.session.RequestOrigin;
-import com.jitrace.app.organisation.suspension.Suspension;
+import com.jitrace.app.organisation.suspension.BrandSuspension;
 import com.jitrace.app.organisation.suspension.SuspensionQueries;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
@@ -72,7 +72,7 @@ public class BrandDomainService {
             return List.of(FieldFault.of("name", "domain.name-bad", NAME_CHARACTERS_MAX));
         }
         if (unitOfWork.inTransaction(suspensionQueries::isInForce)) {
-            return List.of(FieldFault.of("", Suspension.REFUSAL));
+            return List.of(FieldFault.of("", BrandSuspension.REFUSAL));
         }
         return unitOfWork.inControlDatabase(() -> {
             List<BrandDomain> all = brandDomainRepository.lockOfBrand(brand());
@@ -110,7 +110,7 @@ public class BrandDomainService {
             return List.of();
         });
         if (faults.isEmpty()) {
-            publish(CustomerNewsEvent.toOperators(domain.getToken(), "domain.validated", domain.getName()));
+            publish(BrandContractNewsEvent.toOperators(domain.getToken(), "domain.validated", domain.getName()));
         }
         return faults;
     }
@@ -128,7 +128,7 @@ public class BrandDomainService {
             return List.of();
         });
         if (faults.isEmpty() && !name.isEmpty()) {
-            publish(new CustomerNewsEvent(unitOfWork.newId(), "security.domain", name, "domain", false));
+            publish(new BrandContractNewsEvent(unitOfWork.newId(), "security.domain", name, "domain", false));
         }
         return faults;
     }
@@ -156,7 +156,7 @@ public class BrandDomainService {
         return faults;
     }
 
-    private void publish(CustomerNewsEvent news) {
+    private void publish(BrandContractNewsEvent news) {
         unitOfWork.inTransaction(() -> {
             eventPublisher.publish(news);
             return true;

@@ -2,7 +2,7 @@ package com.jitrace.app.governance.branddomain;
 
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.organisation.domainvalidation.DomainName;
-import com.jitrace.app.organisation.tenancy.ControlDatabaseSnapshot;
+import com.jitrace.app.organisation.tenancy.CachedControlDatabaseValue;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -23,7 +23,7 @@ public class ServedDomainCache {
     private final Databases databases;
     private final BaseUrl platform;
     private final String platformHost;
-    private final ControlDatabaseSnapshot<Map<String, ServedDomain>> byName;
+    private final CachedControlDatabaseValue<Map<String, ServedDomain>> byName;
     private final BrandDomainRepository brandDomainRepository;
 
     @Inject
@@ -31,8 +31,8 @@ public class ServedDomainCache {
         this.databases = databases;
         this.platform = platform;
         this.platformHost = platform.host();
-        this.byName =
-                new ControlDatabaseSnapshot<>(databases, clock, Map.of(), () -> brandDomainRepository.served(platform));
+        this.byName = new CachedControlDatabaseValue<>(
+                databases, clock, Map.of(), () -> brandDomainRepository.served(platform));
         this.brandDomainRepository = brandDomainRepository;
     }
 

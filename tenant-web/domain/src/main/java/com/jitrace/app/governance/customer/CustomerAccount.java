@@ -1,6 +1,6 @@
 package com.jitrace.app.governance.customer;
 
-import com.jitrace.app.organisation.suspension.Suspension;
+import com.jitrace.app.organisation.suspension.BrandSuspension;
 import java.util.Optional;
 
 /** A brand as a customer of the operators. */
@@ -9,8 +9,8 @@ public record CustomerAccount(
         String name,
         LicenceBalance balance,
         Optional<LicencePlan> plan,
-        Optional<OpenLicenceRequest> request,
-        Optional<Suspension> suspension) {
+        Optional<PendingLicenceRequest> request,
+        Optional<BrandSuspension> suspension) {
     private static final int DAYS_WITHOUT_PLAN = 365;
     private static final long CODES_WITHOUT_LICENCE = 10_000;
 

@@ -82,14 +82,14 @@ public class CustomerAccountService {
     }
 
     /** The oldest first. */
-    public List<OpenLicenceRequest> requests() {
+    public List<PendingLicenceRequest> requests() {
         return databases.readOnlyControl(() -> licenceRequestRepository.all(clock.millis()));
     }
 
     private CustomerAccount read(OrganisationId brand, String name) {
         long now = clock.millis();
         Optional<LicencePlan> plan = databases.readOnlyControl(() -> licencePlanRepository.ofBrand(brand));
-        Optional<OpenLicenceRequest> request =
+        Optional<PendingLicenceRequest> request =
                 databases.readOnlyControl(() -> licenceRequestRepository.ofBrand(brand, now));
         return databases.readOnly(
                 brand,

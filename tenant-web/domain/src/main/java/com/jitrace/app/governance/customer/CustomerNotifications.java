@@ -11,7 +11,7 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.util.Set;
 
-/** Makes notifications of {@link CustomerNewsEvent}. */
+/** Makes notifications of {@link BrandContractNewsEvent}. */
 @ApplicationScoped
 class CustomerNotifications {
 
@@ -25,7 +25,7 @@ class CustomerNotifications {
     @Produces
     DomainEventListener notifier(NotificationCreator notificationCreator, Databases databases) {
         return new Notifier("customer-notifications", notificationCreator)
-                .on(CustomerNewsEvent.TYPE, CustomerNewsEvent.class, news -> {
+                .on(BrandContractNewsEvent.TYPE, BrandContractNewsEvent.class, news -> {
                     NotificationRecipients to = news.forOperators()
                             ? new NotificationRecipients.InOrganisations(
                                     databases.readOnlyControl(customerListQueries::operators), Set.of(Role.OPERATOR))

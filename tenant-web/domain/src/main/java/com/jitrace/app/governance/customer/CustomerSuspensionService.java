@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.session.RequestOrigin;
-import com.jitrace.app.organisation.suspension.Suspension;
+import com.jitrace.app.organisation.suspension.BrandSuspension;
 import com.jitrace.app.organisation.suspension.SuspensionQueries;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -47,13 +47,14 @@ public class CustomerSuspensionService {
         List<FieldFault> faults = faultsOfReason(reason);
         if (faults.isEmpty()) {
             unitOfWork.inDatabaseOf(new OrganisationId(customer.id()), () -> {
-                licenceWarningRepository.suspend(new Suspension(
-                        suspensionQueries.find().map(Suspension::since).orElseGet(unitOfWork::now), reason.strip()));
+                licenceWarningRepository.suspend(new BrandSuspension(
+                        suspensionQueries.find().map(BrandSuspension::since).orElseGet(unitOfWork::now),
+                        reason.strip()));
                 log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.SUSPENDED, reason.strip());
                 eventPublisher.publish(
-                        CustomerNewsEvent.toBrand(unitOfWork.newId(), "customer.suspended", reason.strip()));
+                        BrandContractNewsEvent.toBrand(unitOfWork.newId(), "customer.suspended", reason.strip()));
                 eventPublisher.publish(
-                        CustomerNewsEvent.toOperators(unitOfWork.newId(), "customers.suspended", customer.name()));
+                        BrandContractNewsEvent.toOperators(unitOfWork.newId(), "customers.suspended", customer.name()));
                 return true;
             });
             log.record(unitOfWork.user(), SecurityEvent.Kind.SUSPENDED, customer.name());
@@ -68,9 +69,9 @@ public class CustomerSuspensionService {
             unitOfWork.inDatabaseOf(new OrganisationId(customer.id()), () -> {
                 licenceWarningRepository.resume();
                 log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.RESUMED, "");
-                eventPublisher.publish(CustomerNewsEvent.toBrand(unitOfWork.newId(), "customer.resumed", ""));
+                eventPublisher.publish(BrandContractNewsEvent.toBrand(unitOfWork.newId(), "customer.resumed", ""));
                 eventPublisher.publish(
-                        CustomerNewsEvent.toOperators(unitOfWork.newId(), "customers.resumed", customer.name()));
+                        BrandContractNewsEvent.toOperators(unitOfWork.newId(), "customers.resumed", customer.name()));
                 return true;
             });
             log.record(unitOfWork.user(), SecurityEvent.Kind.RESUMED, customer.name());

@@ -2,7 +2,7 @@ package com.jitrace.app.governance.customer;
 
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.RightsQueries;
+import com.jitrace.app.sync.readmodel.LicenceAndAuthorisationQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -23,15 +23,18 @@ public class ExpiringLicenceFinder {
     private final Databases databases;
     private final Clock clock;
     private final CustomerListQueries customerListQueries;
-    private final RightsQueries rightsQueries;
+    private final LicenceAndAuthorisationQueries licenceAndAuthorisationQueries;
 
     @Inject
     ExpiringLicenceFinder(
-            Databases databases, Clock clock, CustomerListQueries customerListQueries, RightsQueries rightsQueries) {
+            Databases databases,
+            Clock clock,
+            CustomerListQueries customerListQueries,
+            LicenceAndAuthorisationQueries licenceAndAuthorisationQueries) {
         this.databases = databases;
         this.clock = clock;
         this.customerListQueries = customerListQueries;
-        this.rightsQueries = rightsQueries;
+        this.licenceAndAuthorisationQueries = licenceAndAuthorisationQueries;
     }
 
     /** The earliest first, without brands that have left. Anybody can read this on the chain. */
@@ -41,7 +44,8 @@ public class ExpiringLicenceFinder {
 
         for (OrganisationId operators : databases.readOnlyControl(customerListQueries::operators)) {
             databases
-                    .withoutCountingAsUse(() -> databases.readOnly(operators, rightsQueries::lastLicenceEndByBrand))
+                    .withoutCountingAsUse(
+                            () -> databases.readOnly(operators, licenceAndAuthorisationQueries::lastLicenceEndByBrand))
                     .forEach((party, end) -> endByParty.merge(party, end, Math::max));
         }
         return databases.readOnlyControl(customerListQueries::brands).stream()

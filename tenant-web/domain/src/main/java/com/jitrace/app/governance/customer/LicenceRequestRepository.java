@@ -25,11 +25,11 @@ class LicenceRequestRepository {
         this.session = session;
     }
 
-    List<OpenLicenceRequest> all(long now) {
+    List<PendingLicenceRequest> all(long now) {
         return where(now, Sql.of("TRUE"));
     }
 
-    Optional<OpenLicenceRequest> ofBrand(OrganisationId brand, long now) {
+    Optional<PendingLicenceRequest> ofBrand(OrganisationId brand, long now) {
         return where(now, Sql.of("o.id = ?", brand.value())).stream().findFirst();
     }
 
@@ -49,7 +49,7 @@ class LicenceRequestRepository {
         return true;
     }
 
-    void close(OpenLicenceRequest request) {
+    void close(PendingLicenceRequest request) {
         Sql.of(
                         "DELETE FROM licence_request WHERE organisation_id = ? AND asked_at = ?",
                         request.brand(),
@@ -57,11 +57,11 @@ class LicenceRequestRepository {
                 .execute(session);
     }
 
-    private List<OpenLicenceRequest> where(long now, Sql condition) {
+    private List<PendingLicenceRequest> where(long now, Sql condition) {
         return Sql.of(QUERY, now, condition)
                 .list(
                         session,
-                        row -> new OpenLicenceRequest(
+                        row -> new PendingLicenceRequest(
                                 row.getString("id"),
                                 row.getString("name"),
                                 row.getString("plan_id"),

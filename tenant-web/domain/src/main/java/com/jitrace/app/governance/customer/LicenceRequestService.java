@@ -49,8 +49,8 @@ public class LicenceRequestService {
             return List.of(FieldFault.of("", "licence.asked-already"));
         }
         return unitOfWork.inTransaction(() -> {
-            eventPublisher.publish(
-                    CustomerNewsEvent.toOperators(unitOfWork.newId(), "licence.requested", admin.organisationName()));
+            eventPublisher.publish(BrandContractNewsEvent.toOperators(
+                    unitOfWork.newId(), "licence.requested", admin.organisationName()));
             return List.of();
         });
     }

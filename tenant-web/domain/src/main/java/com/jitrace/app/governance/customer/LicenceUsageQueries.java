@@ -4,8 +4,8 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.StatementCodec;
 import com.jitrace.app.sync.readmodel.ChainRecordStatusQueries;
 import com.jitrace.app.sync.readmodel.ItemHistoryQueries;
-import com.jitrace.app.sync.readmodel.RightsQueries;
-import com.jitrace.chain.entry.LicenceStatement;
+import com.jitrace.app.sync.readmodel.LicenceAndAuthorisationQueries;
+import com.jitrace.chain.entry.CodeLicenceStatement;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.YearMonth;
@@ -18,24 +18,24 @@ class LicenceUsageQueries {
 
     private final Session session;
     private final ItemHistoryQueries itemHistoryQueries;
-    private final RightsQueries rightsQueries;
+    private final LicenceAndAuthorisationQueries licenceAndAuthorisationQueries;
     private final ChainRecordStatusQueries chainRecordStatusQueries;
 
     @Inject
     LicenceUsageQueries(
             Session session,
             ItemHistoryQueries itemHistoryQueries,
-            RightsQueries rightsQueries,
+            LicenceAndAuthorisationQueries licenceAndAuthorisationQueries,
             ChainRecordStatusQueries chainRecordStatusQueries) {
         this.session = session;
         this.itemHistoryQueries = itemHistoryQueries;
-        this.rightsQueries = rightsQueries;
+        this.licenceAndAuthorisationQueries = licenceAndAuthorisationQueries;
         this.chainRecordStatusQueries = chainRecordStatusQueries;
     }
 
     LicenceBalance licenceBalance(long now) {
         return new LicenceBalance(
-                rightsQueries.licenceUses().stream()
+                licenceAndAuthorisationQueries.licenceUses().stream()
                         .map(use ->
                                 new LicenceBalance.HeldLicence(use.id(), use.granted(), use.issued(), use.untilTime()))
                         .toList(),
@@ -51,8 +51,8 @@ class LicenceUsageQueries {
                 .texts(session)
                 .stream()
                 .flatMap(text -> StatementCodec.read(text).stream())
-                .filter(LicenceStatement.class::isInstance)
-                .map(statement -> ((LicenceStatement) statement).licence())
+                .filter(CodeLicenceStatement.class::isInstance)
+                .map(statement -> ((CodeLicenceStatement) statement).licence())
                 .toList();
     }
 
@@ -61,7 +61,7 @@ class LicenceUsageQueries {
         long to = MonthlyUsage.start(month.plusMonths(1));
         return new MonthlyUsage(
                 month.toString(),
-                rightsQueries.codesGrantedBy(grantedLicences),
+                licenceAndAuthorisationQueries.codesGrantedBy(grantedLicences),
                 chainRecordStatusQueries.countCodesIssuedBetween(from, to),
                 itemHistoryQueries.countEntriesBetween(from, to),
                 Sql.of(

@@ -1,6 +1,6 @@
 package com.jitrace.app.governance.customer;
 
-import com.jitrace.app.organisation.suspension.Suspension;
+import com.jitrace.app.organisation.suspension.BrandSuspension;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -38,7 +38,7 @@ class LicenceWarningRepository {
         Sql.of("UPDATE customer_state SET " + shortage.column + " = ?", key).execute(session);
     }
 
-    void suspend(Suspension suspension) {
+    void suspend(BrandSuspension suspension) {
         Sql.of(
                         "UPDATE customer_state SET suspended_at = ?, suspension_reason = ?",
                         suspension.since(),
@@ -47,6 +47,6 @@ class LicenceWarningRepository {
     }
 
     void resume() {
-        suspend(new Suspension(0, ""));
+        suspend(new BrandSuspension(0, ""));
     }
 }

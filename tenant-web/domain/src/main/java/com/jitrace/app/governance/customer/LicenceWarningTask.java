@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class LicenceWarningTask implements ScheduledTask {
 
-    private record Unsent(Shortage shortage, CustomerNewsEvent news) {}
+    private record Unsent(Shortage shortage, BrandContractNewsEvent news) {}
 
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
@@ -104,8 +104,9 @@ class LicenceWarningTask implements ScheduledTask {
                 .toList();
     }
 
-    private static CustomerNewsEvent news(LicenceBalance.LicenceWarning warning, String occasion, String argument) {
-        return CustomerNewsEvent.toBrand(
+    private static BrandContractNewsEvent news(
+            LicenceBalance.LicenceWarning warning, String occasion, String argument) {
+        return BrandContractNewsEvent.toBrand(
                 warning + " " + occasion,
                 "licence." + warning.name().toLowerCase(Locale.ROOT).replace('_', '-'),
                 argument);

@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.projection.ProjectionProgress;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.table.CsvLine;
+import com.jitrace.app.table.CsvLineWriter;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
@@ -89,7 +89,7 @@ class UsageFileJob implements JobHandler {
             ReadModelCursor cursor = readModelQueries.cursor();
             boolean behind =
                     cursor.height() < dueHeight && cursor.blockTime() < MonthlyUsage.start(month.plusMonths(1));
-            return CsvLine.of(Stream.<Object>of(
+            return CsvLineWriter.of(Stream.<Object>of(
                             month,
                             brand.id().value(),
                             brand.name(),

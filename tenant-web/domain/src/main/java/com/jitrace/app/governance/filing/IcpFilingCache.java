@@ -1,6 +1,6 @@
 package com.jitrace.app.governance.filing;
 
-import com.jitrace.app.organisation.tenancy.ControlDatabaseSnapshot;
+import com.jitrace.app.organisation.tenancy.CachedControlDatabaseValue;
 import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -13,11 +13,11 @@ import java.util.Map;
 class IcpFilingCache {
     private record ByDomain(Map<String, DomainIcpFiling> filings, Map<String, List<DomainVerificationFile>> files) {}
 
-    private final ControlDatabaseSnapshot<ByDomain> stored;
+    private final CachedControlDatabaseValue<ByDomain> stored;
 
     @Inject
     IcpFilingCache(Databases databases, Clock clock, IcpFilingRepository icpFilingRepository) {
-        this.stored = new ControlDatabaseSnapshot<>(
+        this.stored = new CachedControlDatabaseValue<>(
                 databases,
                 clock,
                 new ByDomain(Map.of(), Map.of()),

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.session.RequestOrigin;
-import com.jitrace.app.organisation.tenancy.ControlDatabaseSnapshot;
+import com.jitrace.app.organisation.tenancy.CachedControlDatabaseValue;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
@@ -25,7 +25,7 @@ public class LegalPageService {
     private final Databases databases;
     private final UnitOfWork unitOfWork;
     private final SecurityLog log;
-    private final ControlDatabaseSnapshot<List<LegalText>> published;
+    private final CachedControlDatabaseValue<List<LegalText>> published;
     private final LegalPageRepository legalPageRepository;
 
     @Inject
@@ -38,7 +38,7 @@ public class LegalPageService {
         this.databases = databases;
         this.unitOfWork = unitOfWork;
         this.log = log;
-        this.published = new ControlDatabaseSnapshot<>(databases, clock, List.of(), legalPageRepository::all);
+        this.published = new CachedControlDatabaseValue<>(databases, clock, List.of(), legalPageRepository::all);
         this.legalPageRepository = legalPageRepository;
     }
 

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.session.RequestOrigin;
-import com.jitrace.app.organisation.tenancy.ControlDatabaseSnapshot;
+import com.jitrace.app.organisation.tenancy.CachedControlDatabaseValue;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,7 +20,7 @@ public class MapSettingService {
     private final SecurityLog log;
 
     /** Held in memory, so that a page costs no query. */
-    private final ControlDatabaseSnapshot<Boolean> snapshot;
+    private final CachedControlDatabaseValue<Boolean> snapshot;
 
     @Inject
     MapSettingService(
@@ -29,7 +29,7 @@ public class MapSettingService {
         this.unitOfWork = unitOfWork;
         this.log = log;
         // until the setting could be read, no map is shown that may be forbidden
-        this.snapshot = new ControlDatabaseSnapshot<>(databases, clock, false, setting::areShown);
+        this.snapshot = new CachedControlDatabaseValue<>(databases, clock, false, setting::areShown);
     }
 
     public boolean areShown() {

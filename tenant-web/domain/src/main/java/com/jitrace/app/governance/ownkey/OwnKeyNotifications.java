@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.notification.Notifier;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.sync.outbox.PendingCountersignatureService;
-import com.jitrace.app.sync.outbox.SubmissionHeldEvent;
+import com.jitrace.app.sync.outbox.SubmissionAwaitsOwnKeyEvent;
 import com.jitrace.chain.entry.OwnKeyChangeStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -39,7 +39,7 @@ class OwnKeyNotifications {
         return new Notifier("own-key-notifications", notificationCreator)
                 .on(CHANGED, message("ownkey.changed"))
                 .on(LOST, message("ownkey.lost"))
-                .on(SubmissionHeldEvent.TYPE, SubmissionHeldEvent.class, (brand, request) -> {
+                .on(SubmissionAwaitsOwnKeyEvent.TYPE, SubmissionAwaitsOwnKeyEvent.class, (brand, request) -> {
                     long since = request.heldAt() - SERIES_GAP.toMillis();
                     return message("ownkey.waiting")
                             .onlyIf(!databases.readOnly(

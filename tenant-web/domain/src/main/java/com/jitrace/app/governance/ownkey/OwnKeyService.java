@@ -9,9 +9,9 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.sync.outbox.PendingCountersignatureService;
-import com.jitrace.app.sync.readmodel.BrandKeyOnChain;
+import com.jitrace.app.sync.readmodel.BrandOwnKeyOnChain;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.chain.entry.OwnKey;
+import com.jitrace.chain.entry.OwnKeyChainState;
 import com.jitrace.chain.entry.OwnKeyChangeStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -41,7 +41,7 @@ public class OwnKeyService {
     private final PendingCountersignatureService pendingCountersignatureService;
     private final ChainRulesVersion rules;
     private final SecurityLog log;
-    private final BrandKeyOnChain brandKeyOnChain;
+    private final BrandOwnKeyOnChain brandOwnKeyOnChain;
 
     @Inject
     OwnKeyService(
@@ -50,21 +50,21 @@ public class OwnKeyService {
             PendingCountersignatureService pendingCountersignatureService,
             ChainRulesVersion rules,
             SecurityLog log,
-            BrandKeyOnChain brandKeyOnChain) {
+            BrandOwnKeyOnChain brandOwnKeyOnChain) {
         this.unitOfWork = unitOfWork;
         this.organisationDirectory = organisationDirectory;
         this.pendingCountersignatureService = pendingCountersignatureService;
         this.rules = rules;
         this.log = log;
-        this.brandKeyOnChain = brandKeyOnChain;
+        this.brandOwnKeyOnChain = brandOwnKeyOnChain;
     }
 
     public String brandParty() {
         return organisationDirectory.brandParty(unitOfWork.user().organisation());
     }
 
-    public OwnKey current() {
-        return unitOfWork.inTransaction(() -> brandKeyOnChain.at(unitOfWork.now()));
+    public OwnKeyChainState current() {
+        return unitOfWork.inTransaction(() -> brandOwnKeyOnChain.at(unitOfWork.now()));
     }
 
     /** Registers the first key, or asks to replace the present one. */
@@ -83,7 +83,7 @@ public class OwnKeyService {
 
     /** Asks to keep a key that was reported lost. */
     public Outcome veto() {
-        OwnKey key = current();
+        OwnKeyChainState key = current();
         return key.lapses().isEmpty() ? new NotChanged("", "ownkey.not-lost") : change(key, key.pub(), false);
     }
 
@@ -96,7 +96,7 @@ public class OwnKeyService {
                 : Optional.of(new NotChanged("proof", "ownkey.proof-bad"));
     }
 
-    private Outcome change(OwnKey before, Optional<String> next, boolean lost) {
+    private Outcome change(OwnKeyChainState before, Optional<String> next, boolean lost) {
         RequestOrigin.requireRecentFactor();
         if (!rules.haveOwnKeys()) {
             return new NotChanged("", "ownkey.rules-too-old");

@@ -1,6 +1,6 @@
 package com.jitrace.app.governance.support;
 
-import com.jitrace.app.governance.customer.CustomerNewsEvent;
+import com.jitrace.app.governance.customer.BrandContractNewsEvent;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -65,9 +65,9 @@ public class SupportGrantService {
                 admin.accountId(), RequestOrigin.current().keyLine(), until));
         return unitOfWork.inTransaction(() -> {
             eventPublisher.publish(
-                    CustomerNewsEvent.toBrand(unitOfWork.newId(), "security.support", MinuteFormat.of(until)));
-            eventPublisher.publish(
-                    CustomerNewsEvent.toOperators(unitOfWork.newId(), "support.granted", admin.organisationName()));
+                    BrandContractNewsEvent.toBrand(unitOfWork.newId(), "security.support", MinuteFormat.of(until)));
+            eventPublisher.publish(BrandContractNewsEvent.toOperators(
+                    unitOfWork.newId(), "support.granted", admin.organisationName()));
             return List.of();
         });
     }

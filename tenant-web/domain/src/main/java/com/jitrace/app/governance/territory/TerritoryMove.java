@@ -2,8 +2,8 @@ package com.jitrace.app.governance.territory;
 
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.AuthoriseStatement;
-import com.jitrace.chain.entry.AuthorisedAct;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,7 +57,7 @@ record TerritoryMove(List<CertifiedAuthorisation> authorisations, Set<String> ar
 
     private static boolean isOfTrade(TerritoryPeriod period) {
         List<String> acts = period.authorisation().acts();
-        return acts.contains(AuthorisedAct.SELL.written()) || acts.contains(AuthorisedAct.RECEIVE.written());
+        return acts.contains(AuthorisableAct.SELL.written()) || acts.contains(AuthorisableAct.RECEIVE.written());
     }
 
     /** Whether a distributor gave them. Such a partner keeps its authorisation, so that it still ends with its distributor's. */
@@ -67,11 +67,11 @@ record TerritoryMove(List<CertifiedAuthorisation> authorisations, Set<String> ar
 
     /** One that can stay for the new territory. */
     Optional<CertifiedAuthorisation> kept() {
-        List<String> regions = TypedTerritory.regionsOf(areas);
+        List<String> regions = TerritoryInput.regionsOf(areas);
         return authorisations.stream()
                 .filter(one -> one.from() <= from)
                 .filter(one -> isBelowDistributor()
-                        ? new TypedTerritory(areas, List.of()).liesIn(one.regions())
+                        ? new TerritoryInput(areas, List.of()).liesIn(one.regions())
                         : Set.copyOf(one.regions()).equals(Set.copyOf(regions)))
                 .findFirst();
     }
@@ -83,14 +83,14 @@ record TerritoryMove(List<CertifiedAuthorisation> authorisations, Set<String> ar
 
     AuthoriseStatement newAuthorisation(String id, long until) {
         CertifiedAuthorisation old = authorisations.getFirst();
-        List<String> regions = TypedTerritory.regionsOf(areas);
+        List<String> regions = TerritoryInput.regionsOf(areas);
         return new AuthoriseStatement(
                 id,
                 old.toParty(),
                 old.products(),
-                old.acts().contains(AuthorisedAct.AUTHORISE.written()) ? AreaHierarchy.withParts(regions) : regions,
+                old.acts().contains(AuthorisableAct.AUTHORISE.written()) ? AreaHierarchy.withParts(regions) : regions,
                 old.acts().stream()
-                        .map(act -> AuthorisedAct.valueOf(act.toUpperCase(Locale.ROOT)))
+                        .map(act -> AuthorisableAct.valueOf(act.toUpperCase(Locale.ROOT)))
                         .toList(),
                 from,
                 until,

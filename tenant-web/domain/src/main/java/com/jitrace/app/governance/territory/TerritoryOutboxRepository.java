@@ -11,8 +11,8 @@ import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.AuthoriseStatement;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.NoteStatement;
-import com.jitrace.chain.entry.RevokeStatement;
+import com.jitrace.chain.entry.DocumentCommitmentStatement;
+import com.jitrace.chain.entry.RevokeAuthorisationStatement;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -67,7 +67,7 @@ class TerritoryOutboxRepository {
     }
 
     void revoke(Party brand, String authorisation) {
-        outbox.addAgain(brand.organisation(), brand.id(), new RevokeStatement(authorisation));
+        outbox.addAgain(brand.organisation(), brand.id(), new RevokeAuthorisationStatement(authorisation));
     }
 
     /** Empty before rules 4. The note is a decision of its own, because a brand's own key signs nothing that its browser cannot show. */
@@ -92,6 +92,8 @@ class TerritoryOutboxRepository {
                 outbox.addAgain(
                         brand.organisation(),
                         brand.id(),
-                        noted.stream().<Statement>map(NoteStatement::new).toList())));
+                        noted.stream()
+                                .<Statement>map(DocumentCommitmentStatement::new)
+                                .toList())));
     }
 }

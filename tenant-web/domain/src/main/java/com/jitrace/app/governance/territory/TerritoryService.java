@@ -121,7 +121,7 @@ public class TerritoryService {
         if (!partnerLookup.isPartner(self, party)) {
             return new UnknownPartner();
         }
-        TypedTerritory typed = TypedTerritory.read("places", places);
+        TerritoryInput typed = TerritoryInput.read("places", places);
         Optional<String> unknown = typed.areas().stream()
                 .filter(area -> !area.equals("*") && !AreaHierarchy.known(area) && !AdministrativeDivisions.known(area))
                 .findFirst();

@@ -2,7 +2,7 @@ package com.jitrace.app.governance.tier;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.SpellingNormaliser;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -51,13 +51,13 @@ public enum AuthorisationPreset {
     }
 
     /** The act without which such a partner would be of no use. */
-    AuthorisedAct essentialAct() {
+    AuthorisableAct essentialAct() {
         return switch (this) {
-            case CONTRACT_MANUFACTURER -> AuthorisedAct.RELEASE;
-            case ASSEMBLER -> AuthorisedAct.ASSEMBLE;
-            case DISTRIBUTOR, SHOP, PARTS_DISTRIBUTOR, WORKSHOP -> AuthorisedAct.RECEIVE;
-            case SUPPLIER -> AuthorisedAct.COMMISSION;
-            case PRINTER, FORWARDER -> AuthorisedAct.OBSERVE;
+            case CONTRACT_MANUFACTURER -> AuthorisableAct.RELEASE;
+            case ASSEMBLER -> AuthorisableAct.ASSEMBLE;
+            case DISTRIBUTOR, SHOP, PARTS_DISTRIBUTOR, WORKSHOP -> AuthorisableAct.RECEIVE;
+            case SUPPLIER -> AuthorisableAct.COMMISSION;
+            case PRINTER, FORWARDER -> AuthorisableAct.OBSERVE;
         };
     }
 

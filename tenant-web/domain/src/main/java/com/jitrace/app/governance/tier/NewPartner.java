@@ -1,7 +1,7 @@
 package com.jitrace.app.governance.tier;
 
 import com.jitrace.app.governance.territory.TerritoryGrant;
-import com.jitrace.app.organisation.partner.PartnerEntry;
+import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.util.Optional;
@@ -13,7 +13,10 @@ import java.util.function.Supplier;
  * @param organisation empty for one that is only listed
  */
 record NewPartner(
-        PartnerEntry entry, AuthorisationPreset preset, TerritoryGrant grant, Optional<OrganisationId> organisation) {
+        PartnerDirectoryEntry entry,
+        AuthorisationPreset preset,
+        TerritoryGrant grant,
+        Optional<OrganisationId> organisation) {
     static NewPartner of(
             PartnerAdmitter patron,
             String name,
@@ -23,7 +26,7 @@ record NewPartner(
             long now) {
         String party = newId.get();
         return new NewPartner(
-                new PartnerEntry(party, name, patron.asParent(), form.details()),
+                new PartnerDirectoryEntry(party, name, patron.asParent(), form.details()),
                 AuthorisationPreset.named(form.kind()).orElseThrow(),
                 new TerritoryGrant(patron.authorisation(newId.get(), party, form, now), patron.areas(form)),
                 organisation);

@@ -1,13 +1,13 @@
 package com.jitrace.app.governance.tier;
 
-import com.jitrace.app.governance.PartnerRequestCreator;
+import com.jitrace.app.governance.PartnerAdmissionRequestCreator;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
-import com.jitrace.app.organisation.partner.PartnerEntry;
-import com.jitrace.app.organisation.suspension.Suspension;
+import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
+import com.jitrace.app.organisation.suspension.BrandSuspension;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -42,7 +42,7 @@ public class PartnerAdmissionService {
 
     private final UnitOfWork unitOfWork;
     private final PartnerAdmitterFinder partnerAdmitterFinder;
-    private final PartnerRequestCreator partnerRequestCreator;
+    private final PartnerAdmissionRequestCreator partnerAdmissionRequestCreator;
     private final PartnerDirectoryWriter partnerDirectoryWriter;
     private final ChainAvailability chain;
 
@@ -50,12 +50,12 @@ public class PartnerAdmissionService {
     PartnerAdmissionService(
             UnitOfWork unitOfWork,
             PartnerAdmitterFinder partnerAdmitterFinder,
-            PartnerRequestCreator partnerRequestCreator,
+            PartnerAdmissionRequestCreator partnerAdmissionRequestCreator,
             PartnerDirectoryWriter partnerDirectoryWriter,
             ChainAvailability chain) {
         this.unitOfWork = unitOfWork;
         this.partnerAdmitterFinder = partnerAdmitterFinder;
-        this.partnerRequestCreator = partnerRequestCreator;
+        this.partnerAdmissionRequestCreator = partnerAdmissionRequestCreator;
         this.partnerDirectoryWriter = partnerDirectoryWriter;
         this.chain = chain;
     }
@@ -73,7 +73,7 @@ public class PartnerAdmissionService {
         if (form.isListed()) {
             return admit(patron.get(), form.shownName(), form, Optional.empty(), Optional.empty());
         } else if (form.reference().isEmpty()) {
-            return partnerRequestCreator
+            return partnerAdmissionRequestCreator
                     .create(
                             brand,
                             form.name(),
@@ -87,20 +87,21 @@ public class PartnerAdmissionService {
                             Optional.of(created.token())))
                     .orElseGet(() -> new NotAdmitted("name", "apply.name-taken"));
         }
-        Optional<Organisation> known = partnerRequestCreator.byReference(form.reference());
+        Optional<Organisation> known = partnerAdmissionRequestCreator.byReference(form.reference());
         if (known.isEmpty()
-                || !partnerRequestCreator.isAdmissible(brand, known.get().id())) {
+                || !partnerAdmissionRequestCreator.isAdmissible(
+                        brand, known.get().id())) {
             return new NotAdmitted(
                     "reference", known.isEmpty() ? "partners.reference-unknown" : "tiers.admitted-already");
         }
-        partnerRequestCreator.ask(brand, known.get().id());
+        partnerAdmissionRequestCreator.ask(brand, known.get().id());
         return admit(
                 patron.get(), known.get().name(), form, Optional.of(known.get().id()), Optional.empty());
     }
 
     private List<FieldFault> faults(PartnerAdmitter patron, PartnerForm form) {
         if (partnerAdmitterFinder.isBrandSuspended(patron)) {
-            return List.of(FieldFault.of("", Suspension.REFUSAL));
+            return List.of(FieldFault.of("", BrandSuspension.REFUSAL));
         }
         List<FieldFault> faults =
                 new ArrayList<>(faultsOfName(patron, form, partnerDirectoryWriter.directoryOf(patron)));
@@ -116,20 +117,25 @@ public class PartnerAdmissionService {
 
     /** Also those of its details and its sign-in name. */
     List<FieldFault> faultsOfName(PartnerAdmitter patron, PartnerForm form, PartnerDirectory directory) {
-        PartnerEntry entry = new PartnerEntry("", form.shownName(), patron.asParent(), form.details());
+        PartnerDirectoryEntry entry =
+                new PartnerDirectoryEntry("", form.shownName(), patron.asParent(), form.details());
         if (form.isListed()) {
-            return PartnerEntryValidator.of(entry, directory);
+            return PartnerDetailsValidator.of(entry, directory);
         }
-        List<FieldFault> faults = new ArrayList<>(PartnerEntryValidator.ofDetails(form.details()));
-        PartnerEntryValidator.ofNumber(entry, directory).ifPresent(faults::add);
+        List<FieldFault> faults = new ArrayList<>(PartnerDetailsValidator.ofDetails(form.details()));
+        PartnerDetailsValidator.ofNumber(entry, directory).ifPresent(faults::add);
         OrganisationId brand = patron.party().tenant();
         if (form.reference().isEmpty()) {
-            partnerRequestCreator
+            partnerAdmissionRequestCreator
                     .againstName(brand, form.name())
                     .ifPresent(key -> faults.add(FieldFault.of("name", key)));
-            partnerRequestCreator.againstLogin(form.login()).ifPresent(key -> faults.add(FieldFault.of("login", key)));
+            partnerAdmissionRequestCreator
+                    .againstLogin(form.login())
+                    .ifPresent(key -> faults.add(FieldFault.of("login", key)));
         } else {
-            partnerRequestCreator.againstNumber(brand).ifPresent(key -> faults.add(FieldFault.of("reference", key)));
+            partnerAdmissionRequestCreator
+                    .againstNumber(brand)
+                    .ifPresent(key -> faults.add(FieldFault.of("reference", key)));
         }
         return faults;
     }
@@ -144,8 +150,8 @@ public class PartnerAdmissionService {
         return switch (partnerDirectoryWriter.write(patron, PartnerDirectoryChange.adding(partner), ImportRun.DIRECT)) {
             case SaveResult.NotStored not -> new NotAdmitted(not.faults());
             case SaveResult.Stored stored -> {
-                organisation.ifPresent(
-                        id -> partnerRequestCreator.admitted(patron.party().tenant(), id));
+                organisation.ifPresent(id ->
+                        partnerAdmissionRequestCreator.admitted(patron.party().tenant(), id));
                 yield new Admitted(name, partner.party(), stored.submissions().getLast(), token);
             }
         };

@@ -2,13 +2,13 @@ package com.jitrace.app.governance.tier;
 
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.AreaListInput;
-import com.jitrace.app.governance.territory.TypedTerritory;
+import com.jitrace.app.governance.territory.TerritoryInput;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.table.FieldFault;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.AuthoriseStatement;
-import com.jitrace.chain.entry.AuthorisedAct;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -56,7 +56,7 @@ public record PartnerAdmitter(
     /** What is wrong with the authorisation that a form asks for. */
     List<FieldFault> faults(PartnerForm form) {
         List<FieldFault> faults = new ArrayList<>();
-        TypedTerritory typed = TypedTerritory.read("places", form.places());
+        TerritoryInput typed = TerritoryInput.read("places", form.places());
         if (AuthorisationPreset.named(form.kind()).isEmpty()) {
             faults.add(FieldFault.of("kind", "tiers.kind-bad", form.kind()));
         } else if (!acts(form)
@@ -88,7 +88,7 @@ public record PartnerAdmitter(
                 id,
                 to,
                 right.map(CertifiedAuthorisation::products).orElse(List.of("*")),
-                regions(TypedTerritory.regionsOf(areas(form)), form),
+                regions(TerritoryInput.regionsOf(areas(form)), form),
                 acts(form),
                 now,
                 Math.min(
@@ -111,13 +111,13 @@ public record PartnerAdmitter(
                         .toList();
     }
 
-    private List<AuthorisedAct> acts(PartnerForm form) {
+    private List<AuthorisableAct> acts(PartnerForm form) {
         return Stream.concat(
                         AuthorisationPreset.named(form.kind()).orElseThrow().acts().stream(),
                         Stream.of(AUTHORISE).filter(act -> form.admitsOthers()))
                 .filter(act -> right.map(own -> own.acts().contains(act)).orElse(true))
                 .sorted()
-                .map(act -> AuthorisedAct.valueOf(act.toUpperCase(Locale.ROOT)))
+                .map(act -> AuthorisableAct.valueOf(act.toUpperCase(Locale.ROOT)))
                 .toList();
     }
 }

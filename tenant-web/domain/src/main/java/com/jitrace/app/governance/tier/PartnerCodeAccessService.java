@@ -6,8 +6,8 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalHandler;
-import com.jitrace.app.organisation.approval.ApprovalQuestion;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
+import com.jitrace.app.organisation.approval.ApprovalRequestContent;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -45,7 +45,7 @@ public class PartnerCodeAccessService implements ApprovalHandler {
         return unitOfWork.inTransaction(() -> partnershipRepository
                 .name(party)
                 .map(name -> approvalService
-                        .ask(new ApprovalQuestion(kind(), name, CanonicalJson.EMPTY.with("party", party)))
+                        .ask(new ApprovalRequestContent(kind(), name, CanonicalJson.EMPTY.with("party", party)))
                         .id()));
     }
 

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
-import com.jitrace.app.organisation.partner.PartnerEntry;
+import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import com.jitrace.app.organisation.partner.PartnerRepository;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
@@ -26,7 +26,7 @@ public class PartnerDetailsService {
         this.partners = partners;
     }
 
-    public Optional<PartnerEntry> find(String party) {
+    public Optional<PartnerDirectoryEntry> find(String party) {
         return unitOfWork.readOnly(partners::directory).find(party);
     }
 
@@ -36,8 +36,9 @@ public class PartnerDetailsService {
             partners.lock();
             PartnerDirectory directory = partners.directory();
             return directory.find(party).map(stored -> {
-                PartnerEntry changed = new PartnerEntry(party, PartnerForm.tidyName(name), stored.parent(), details);
-                List<FieldFault> faults = PartnerEntryValidator.of(changed, directory);
+                PartnerDirectoryEntry changed =
+                        new PartnerDirectoryEntry(party, PartnerForm.tidyName(name), stored.parent(), details);
+                List<FieldFault> faults = PartnerDetailsValidator.of(changed, directory);
                 if (faults.isEmpty()) {
                     partners.store(List.of(changed), unitOfWork.now());
                 }

@@ -2,7 +2,7 @@ package com.jitrace.app.governance.tier;
 
 import com.jitrace.app.governance.territory.TerritoryGrant;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
-import com.jitrace.app.organisation.partner.PartnerEntry;
+import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import com.jitrace.app.table.FieldFault;
 import java.util.List;
 import java.util.stream.Stream;
@@ -13,7 +13,8 @@ import java.util.stream.Stream;
  * @param changed partners with other names or details
  * @param renewals further authorisations of partners that are there
  */
-record PartnerDirectoryChange(List<NewPartner> added, List<PartnerEntry> changed, List<TerritoryGrant> renewals) {
+record PartnerDirectoryChange(
+        List<NewPartner> added, List<PartnerDirectoryEntry> changed, List<TerritoryGrant> renewals) {
     static PartnerDirectoryChange adding(NewPartner partner) {
         return new PartnerDirectoryChange(List.of(partner), List.of(), List.of());
     }
@@ -31,10 +32,10 @@ record PartnerDirectoryChange(List<NewPartner> added, List<PartnerEntry> changed
     List<FieldFault> faults(PartnerDirectory directory) {
         return Stream.concat(
                         Stream.concat(listed().stream().map(NewPartner::entry), changed.stream())
-                                .flatMap(entry -> PartnerEntryValidator.of(entry, directory).stream()),
+                                .flatMap(entry -> PartnerDetailsValidator.of(entry, directory).stream()),
                         added.stream()
                                 .filter(one -> !one.isListed())
-                                .flatMap(one -> PartnerEntryValidator.ofNumber(one.entry(), directory).stream()))
+                                .flatMap(one -> PartnerDetailsValidator.ofNumber(one.entry(), directory).stream()))
                 .toList();
     }
 }

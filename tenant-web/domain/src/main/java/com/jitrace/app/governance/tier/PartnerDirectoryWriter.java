@@ -89,7 +89,7 @@ class PartnerDirectoryWriter {
                 return run.portion(() -> writeOfBrand(patron, change, keys));
             });
         }
-        // these rows do nothing until the entries exist, and PartnerRegistrationDelivery then enters the partners in
+        // these rows do nothing until the entries exist, and AdmittedPartnerRegistrar then enters the partners in
         // the
         // directory
         keys.putAll(unitOfWork.inDatabaseOf(brand.organisation(), () -> prepare(brand, change)));

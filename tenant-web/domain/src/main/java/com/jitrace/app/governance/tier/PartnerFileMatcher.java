@@ -3,7 +3,7 @@ package com.jitrace.app.governance.tier;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
-import com.jitrace.app.organisation.partner.PartnerEntry;
+import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import com.jitrace.app.table.FieldFault;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,8 +25,8 @@ final class PartnerFileMatcher {
     }
 
     /** Empty for a new partner. A partner that has no number yet takes that of the row with its name. */
-    Optional<PartnerEntry> match(PartnerFileRow row) {
-        List<PartnerEntry> meant = directory
+    Optional<PartnerDirectoryEntry> match(PartnerFileRow row) {
+        List<PartnerDirectoryEntry> meant = directory
                 .numbered(row.number())
                 .map(List::of)
                 .orElseGet(() -> directory.named(row.form().name()).stream()
@@ -37,21 +37,21 @@ final class PartnerFileMatcher {
             check.fault(row.locate(
                     FieldFault.of("name", "tiers.file-unclear", row.form().name())));
         }
-        Optional<PartnerEntry> found = meant.stream().findFirst();
+        Optional<PartnerDirectoryEntry> found = meant.stream().findFirst();
         // a row of an earlier upload that comes twice without a number does no harm
         if (found.isEmpty() || !row.number().isEmpty() || !row.form().details().equals(PartnerDetails.NONE)) {
             earlierLine(row, found)
                     .ifPresent(first -> check.fault(row.locate(FieldFault.of(
-                            row.number().isEmpty() ? "name" : PartnerEntryValidator.NUMBER, "list.twice", first))));
+                            row.number().isEmpty() ? "name" : PartnerDetailsValidator.NUMBER, "list.twice", first))));
         }
         return found;
     }
 
-    private Optional<Integer> earlierLine(PartnerFileRow row, Optional<PartnerEntry> found) {
+    private Optional<Integer> earlierLine(PartnerFileRow row, Optional<PartnerDirectoryEntry> found) {
         PartnerForm form = row.form();
         List<Integer> lines = new ArrayList<>();
         Map.of(
-                        "party ", found.map(PartnerEntry::party).orElse(""),
+                        "party ", found.map(PartnerDirectoryEntry::party).orElse(""),
                         "number ", PartnerDirectory.numberKey(row.number()),
                         "login ", form.login(),
                         "organisation ", form.login().isEmpty() ? "" : PartnerDirectory.nameKey(form.name()))

@@ -5,8 +5,8 @@ import com.jitrace.app.geo.Regions;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.partner.PartnerDetails;
-import com.jitrace.app.organisation.partner.PartnerEntry;
-import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
+import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTable;
@@ -37,26 +37,29 @@ record PartnerFileRow(int line, PartnerForm form) {
     static final List<ImportField> OF_EVERY_PATRON = List.of(
             ImportField.of(
                             "name",
-                            ColumnHeader.COMPANY,
-                            ColumnHeader.NAME,
-                            ColumnHeader.PARTNER,
-                            ColumnHeader.DEALER_NAME,
-                            ColumnHeader.CUSTOMER)
+                            ColumnHeaderDictionary.COMPANY,
+                            ColumnHeaderDictionary.NAME,
+                            ColumnHeaderDictionary.PARTNER,
+                            ColumnHeaderDictionary.DEALER_NAME,
+                            ColumnHeaderDictionary.CUSTOMER)
                     .required(),
-            ImportField.of("login", ColumnHeader.LOGIN),
-            ImportField.of("kind", ColumnHeader.TYPE, ColumnHeader.ROLE),
-            ImportField.of("places", ColumnHeader.SALES_AREA, ColumnHeader.PLACES),
-            ImportField.of("days", ColumnHeader.DAYS),
-            ImportField.of("admits", ColumnHeader.ADMITS));
+            ImportField.of("login", ColumnHeaderDictionary.LOGIN),
+            ImportField.of("kind", ColumnHeaderDictionary.TYPE, ColumnHeaderDictionary.ROLE),
+            ImportField.of("places", ColumnHeaderDictionary.SALES_AREA, ColumnHeaderDictionary.PLACES),
+            ImportField.of("days", ColumnHeaderDictionary.DAYS),
+            ImportField.of("admits", ColumnHeaderDictionary.ADMITS));
 
     static final List<ImportField> OF_BRAND = Stream.concat(
                     OF_EVERY_PATRON.stream(),
                     Stream.of(
-                            ImportField.of(NUMBER, ColumnHeader.PARTNER_NUMBER),
-                            ImportField.of("contact", ColumnHeader.CONTACT).firstWith(cell -> !cell.isEmpty()),
-                            ImportField.of("phone", ColumnHeader.PHONE).firstWith(cell -> !cell.isEmpty()),
-                            ImportField.of("address", ColumnHeader.ADDRESS).firstWith(cell -> !cell.isEmpty()),
-                            ImportField.of("salesperson", ColumnHeader.SALESPERSON)
+                            ImportField.of(NUMBER, ColumnHeaderDictionary.PARTNER_NUMBER),
+                            ImportField.of("contact", ColumnHeaderDictionary.CONTACT)
+                                    .firstWith(cell -> !cell.isEmpty()),
+                            ImportField.of("phone", ColumnHeaderDictionary.PHONE)
+                                    .firstWith(cell -> !cell.isEmpty()),
+                            ImportField.of("address", ColumnHeaderDictionary.ADDRESS)
+                                    .firstWith(cell -> !cell.isEmpty()),
+                            ImportField.of("salesperson", ColumnHeaderDictionary.SALESPERSON)
                                     .firstWith(cell -> !cell.isEmpty())))
             .toList();
 
@@ -113,7 +116,7 @@ record PartnerFileRow(int line, PartnerForm form) {
 
     /** The fault of a form, at this row's cell. */
     FieldFault locate(FieldFault fault) {
-        String field = fault.field().equals(PartnerEntryValidator.NUMBER) ? NUMBER : fault.field();
+        String field = fault.field().equals(PartnerDetailsValidator.NUMBER) ? NUMBER : fault.field();
         return new FieldFault(line, field, fault.why(), fault.code(), fault.value(), fault.suggestion());
     }
 
@@ -130,7 +133,7 @@ record PartnerFileRow(int line, PartnerForm form) {
                 .with("admits", BilingualText.of(form.admitsOthers() ? "table.yes" : "table.no"));
     }
 
-    static ImportRowChange describe(PartnerEntry before, PartnerEntry after) {
+    static ImportRowChange describe(PartnerDirectoryEntry before, PartnerDirectoryEntry after) {
         return ImportRowChange.of(after.name())
                 .with("name", before.name(), after.name())
                 .withAll(texts(before.details()), texts(after.details()));

@@ -2,12 +2,12 @@ package com.jitrace.app.governance.tier;
 
 import com.jitrace.app.governance.territory.PartnerTerritory;
 import com.jitrace.app.governance.territory.TerritoryGrant;
+import com.jitrace.app.governance.territory.TerritoryInput;
 import com.jitrace.app.governance.territory.TerritoryService;
-import com.jitrace.app.governance.territory.TypedTerritory;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
-import com.jitrace.app.organisation.partner.PartnerEntry;
+import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.LocalisableMessage;
 import java.time.Duration;
@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  */
 final class PartnerFileUpdates {
     /** @param places as the file has them */
-    record Move(PartnerEntry partner, String places) {}
+    record Move(PartnerDirectoryEntry partner, String places) {}
 
     private final ImportFileCheck check;
     private final PartnerDirectory directory;
@@ -31,7 +31,7 @@ final class PartnerFileUpdates {
     private final Supplier<String> newId;
     private final long now;
 
-    private final List<PartnerEntry> changed = new ArrayList<>();
+    private final List<PartnerDirectoryEntry> changed = new ArrayList<>();
     private final List<TerritoryGrant> renewals = new ArrayList<>();
     private final List<Move> moves = new ArrayList<>();
 
@@ -49,16 +49,16 @@ final class PartnerFileUpdates {
         this.now = now;
     }
 
-    void add(PartnerFileRow row, PartnerEntry before) {
+    void add(PartnerFileRow row, PartnerDirectoryEntry before) {
         PartnerForm form = row.form();
         boolean renames =
                 !form.name().isEmpty() && directory.numbered(row.number()).isPresent();
-        PartnerEntry after = new PartnerEntry(
+        PartnerDirectoryEntry after = new PartnerDirectoryEntry(
                 before.party(),
                 renames ? form.name() : before.name(),
                 before.parent(),
                 form.details().or(before.details()));
-        PartnerEntryValidator.of(after, directory).forEach(fault -> check.fault(row.locate(fault)));
+        PartnerDetailsValidator.of(after, directory).forEach(fault -> check.fault(row.locate(fault)));
         ImportRowChange change = PartnerFileRow.describe(before, after);
         if (row.number().isEmpty()) {
             check.noteOnce(LocalisableMessage.of("tiers.file-skips"));
@@ -71,9 +71,9 @@ final class PartnerFileUpdates {
         check.row(row.line(), false, change);
     }
 
-    private ImportRowChange withRights(PartnerFileRow row, PartnerEntry partner, ImportRowChange ofDetails) {
+    private ImportRowChange withRights(PartnerFileRow row, PartnerDirectoryEntry partner, ImportRowChange ofDetails) {
         PartnerForm form = row.form();
-        TypedTerritory typed = TypedTerritory.read("places", form.places());
+        TerritoryInput typed = TerritoryInput.read("places", form.places());
         typed.faults().forEach(fault -> check.fault(row.locate(fault)));
         form.faultOfDays().ifPresent(fault -> check.fault(row.locate(fault)));
         if (check.hasFault(row.line())) {
@@ -101,7 +101,7 @@ final class PartnerFileUpdates {
         return change;
     }
 
-    List<PartnerEntry> changed() {
+    List<PartnerDirectoryEntry> changed() {
         return changed;
     }
 

@@ -11,12 +11,12 @@ import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
-import com.jitrace.app.organisation.partner.PartnerEntry;
+import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.partner.PartnershipState;
-import com.jitrace.app.organisation.suspension.Suspension;
+import com.jitrace.app.organisation.suspension.BrandSuspension;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTable;
@@ -117,9 +117,9 @@ public class PartnerImporter implements Importer {
                 .find(check.options().text(UNDER))
                 .orElseThrow(() -> new UnreadableTableException(partnerAdmitterFinder.whyNone()));
         if (partnerAdmitterFinder.isBrandSuspended(patron)) {
-            throw new UnreadableTableException(Suspension.REFUSAL);
+            throw new UnreadableTableException(BrandSuspension.REFUSAL);
         }
-        check.askAbout(ColumnHeader.EXPIRES);
+        check.askAbout(ColumnHeaderDictionary.EXPIRES);
         PartnerDirectory directory = partnerDirectoryWriter.directoryOf(patron);
         List<PartnerFileRow> rows = check.wholeRows().stream()
                 .filter(row -> !PartnerFileRow.skipsAsEnded(row, check))
@@ -132,7 +132,7 @@ public class PartnerImporter implements Importer {
         for (int done = 0; done < rows.size(); done++) {
             check.progress(done);
             PartnerFileRow row = rows.get(done);
-            Optional<PartnerEntry> known = matcher.match(row);
+            Optional<PartnerDirectoryEntry> known = matcher.match(row);
             if (known.isEmpty()) {
                 checkNew(patron, row, directory, check);
                 added.add(row.form());

@@ -1,11 +1,11 @@
 package com.jitrace.app.governance.tier;
 
-import com.jitrace.app.governance.PartnerRequestCreator;
+import com.jitrace.app.governance.PartnerAdmissionRequestCreator;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.partner.PartnerEntry;
+import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import com.jitrace.app.organisation.partner.PartnerLookup;
-import com.jitrace.app.organisation.suspension.Suspension;
+import com.jitrace.app.organisation.suspension.BrandSuspension;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.table.FieldFault;
@@ -32,7 +32,7 @@ public class PartnerSignUpLinkService {
 
     private final Clock clock;
     private final PartnerAdmitterFinder partnerAdmitterFinder;
-    private final PartnerRequestCreator partnerRequestCreator;
+    private final PartnerAdmissionRequestCreator partnerAdmissionRequestCreator;
     private final ListedPartnerUpgrade upgrade;
     private final PartnerLookup partnerLookup;
     private final Projector projector;
@@ -41,13 +41,13 @@ public class PartnerSignUpLinkService {
     PartnerSignUpLinkService(
             Clock clock,
             PartnerAdmitterFinder partnerAdmitterFinder,
-            PartnerRequestCreator partnerRequestCreator,
+            PartnerAdmissionRequestCreator partnerAdmissionRequestCreator,
             ListedPartnerUpgrade upgrade,
             PartnerLookup partnerLookup,
             Projector projector) {
         this.clock = clock;
         this.partnerAdmitterFinder = partnerAdmitterFinder;
-        this.partnerRequestCreator = partnerRequestCreator;
+        this.partnerAdmissionRequestCreator = partnerAdmissionRequestCreator;
         this.upgrade = upgrade;
         this.partnerLookup = partnerLookup;
         this.projector = projector;
@@ -61,7 +61,7 @@ public class PartnerSignUpLinkService {
                 return join(patron, listed.get());
             }
         }
-        return all.isEmpty() ? new NoLink() : outcome(partnerRequestCreator.renewLink(party));
+        return all.isEmpty() ? new NoLink() : outcome(partnerAdmissionRequestCreator.renewLink(party));
     }
 
     private static Outcome outcome(Optional<String> token) {
@@ -71,8 +71,8 @@ public class PartnerSignUpLinkService {
     private Outcome join(PartnerAdmitter patron, ListedPartnerRepository.ListedPartner listed) {
         OrganisationId brand = patron.party().tenant();
         Optional<String> refusal = partnerAdmitterFinder.isBrandSuspended(patron)
-                ? Optional.of(Suspension.REFUSAL)
-                : partnerRequestCreator
+                ? Optional.of(BrandSuspension.REFUSAL)
+                : partnerAdmissionRequestCreator
                         .againstNumber(brand)
                         .filter(any -> listed.organisationId().isEmpty());
         if (partnerLookup.hasEnded(listed.partyId())) {
@@ -88,12 +88,15 @@ public class PartnerSignUpLinkService {
     }
 
     private Optional<String> join(
-            OrganisationId brand, OrganisationId organisation, PartnerEntry entry, AuthorisationPreset preset) {
-        partnerRequestCreator.createAdmitted(brand, organisation, entry.name());
+            OrganisationId brand,
+            OrganisationId organisation,
+            PartnerDirectoryEntry entry,
+            AuthorisationPreset preset) {
+        partnerAdmissionRequestCreator.createAdmitted(brand, organisation, entry.name());
         upgrade.connect(brand, organisation, entry.party());
         partnerLookup.add(brand, entry.party(), entry.name(), entry.parent(), clock.millis());
         projector.follow(organisation);
-        Optional<String> token = partnerRequestCreator.inviteFirst(organisation, entry.name(), preset.roles());
+        Optional<String> token = partnerAdmissionRequestCreator.inviteFirst(organisation, entry.name(), preset.roles());
         upgrade.finish(brand, entry.party());
         return token;
     }

@@ -3,8 +3,8 @@ package com.jitrace.app.governance.tier;
 import com.jitrace.app.organisation.site.SiteRepository;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.LicenceAndAuthorisationQueries;
 import com.jitrace.app.sync.readmodel.PartnerStockQueries;
-import com.jitrace.app.sync.readmodel.RightsQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -42,7 +42,7 @@ class PartnerStatisticsQueries {
         return Sql.of(
                         "SELECT SUM(h.items) FROM partner p JOIN (?) h ON h.custodian = p.party_id WHERE NOT ?",
                         PartnerStockQueries.inStock(),
-                        RightsQueries.hasLastingAuthorisation(Sql.of("p.party_id"), now))
+                        LicenceAndAuthorisationQueries.hasLastingAuthorisation(Sql.of("p.party_id"), now))
                 .number(session);
     }
 

@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
-import com.jitrace.app.organisation.partner.PartnerEntry;
+import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.partner.PartnershipService;
@@ -84,12 +84,12 @@ public class PartnerTreeService {
 
     /** The partners of one brand that the caller sees. */
     private record Channel(OrganisationId brand, boolean isOwn, String top, PartnerDirectory directory) {
-        Stream<Member> members(Stream<PartnerEntry> entries) {
+        Stream<Member> members(Stream<PartnerDirectoryEntry> entries) {
             return entries.map(entry -> new Member(this, entry));
         }
     }
 
-    private record Member(Channel channel, PartnerEntry entry) {}
+    private record Member(Channel channel, PartnerDirectoryEntry entry) {}
 
     private static final Set<String> SORTABLE = Set.of("partner", "number", "salesperson", "sites", "stock");
 
@@ -243,8 +243,9 @@ public class PartnerTreeService {
                 .toList();
     }
 
-    private List<TierRow> rows(Channel channel, List<PartnerEntry> entries) {
-        List<String> parties = entries.stream().map(PartnerEntry::party).toList();
+    private List<TierRow> rows(Channel channel, List<PartnerDirectoryEntry> entries) {
+        List<String> parties =
+                entries.stream().map(PartnerDirectoryEntry::party).toList();
         String brand = organisationDirectory
                 .find(channel.brand())
                 .map(Organisation::name)
@@ -292,7 +293,7 @@ public class PartnerTreeService {
                                 codeReaders.contains(party),
                                 channel.directory()
                                         .find(entry.parent())
-                                        .map(PartnerEntry::name)
+                                        .map(PartnerDirectoryEntry::name)
                                         .orElse(""),
                                 entry.details());
                     })

@@ -10,8 +10,8 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.EntryCertifiedEvent;
-import com.jitrace.app.sync.readmodel.RightsQueries;
-import com.jitrace.chain.entry.RevokeStatement;
+import com.jitrace.app.sync.readmodel.LicenceAndAuthorisationQueries;
+import com.jitrace.chain.entry.RevokeAuthorisationStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Set;
@@ -25,7 +25,7 @@ class PartnershipChainListener implements DomainEventListener {
     private final OrganisationDirectory organisationDirectory;
     private final PartnershipService partnershipService;
     private final Outbox outbox;
-    private final RightsQueries rightsQueries;
+    private final LicenceAndAuthorisationQueries licenceAndAuthorisationQueries;
 
     @Inject
     PartnershipChainListener(
@@ -33,12 +33,12 @@ class PartnershipChainListener implements DomainEventListener {
             OrganisationDirectory organisationDirectory,
             PartnershipService partnershipService,
             Outbox outbox,
-            RightsQueries rightsQueries) {
+            LicenceAndAuthorisationQueries licenceAndAuthorisationQueries) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.partnershipService = partnershipService;
         this.outbox = outbox;
-        this.rightsQueries = rightsQueries;
+        this.licenceAndAuthorisationQueries = licenceAndAuthorisationQueries;
     }
 
     @Override
@@ -84,10 +84,10 @@ class PartnershipChainListener implements DomainEventListener {
     private void revoke(Party author, String authorisation) {
         databases.inTransaction(
                 author.organisation(),
-                () -> rightsQueries
+                () -> licenceAndAuthorisationQueries
                         .findAuthorisation(authorisation)
                         .filter(given -> !given.revoked())
                         .map(given -> outbox.addAgain(
-                                author.organisation(), author.id(), new RevokeStatement(authorisation))));
+                                author.organisation(), author.id(), new RevokeAuthorisationStatement(authorisation))));
     }
 }

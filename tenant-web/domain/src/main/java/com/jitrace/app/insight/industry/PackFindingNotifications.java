@@ -14,12 +14,13 @@ import java.util.Set;
 @ApplicationScoped
 class PackFindingNotifications implements DomainEventListener {
 
-    private final StepReviewTask stepReviewTask;
+    private final PackFindingCollectionTask packFindingCollectionTask;
     private final NotificationCreator notificationCreator;
 
     @Inject
-    PackFindingNotifications(StepReviewTask stepReviewTask, NotificationCreator notificationCreator) {
-        this.stepReviewTask = stepReviewTask;
+    PackFindingNotifications(
+            PackFindingCollectionTask packFindingCollectionTask, NotificationCreator notificationCreator) {
+        this.packFindingCollectionTask = packFindingCollectionTask;
         this.notificationCreator = notificationCreator;
     }
 
@@ -45,7 +46,7 @@ class PackFindingNotifications implements DomainEventListener {
                             .get(StepFlaggedEvent.TYPE, batch, "/console/findings.xhtml")
                             .onceAnHour(flagged.pack() + " " + flagged.code() + " "));
         } else {
-            stepReviewTask.run(organisation);
+            packFindingCollectionTask.run(organisation);
         }
         return Result.DONE;
     }

@@ -2,7 +2,7 @@ package com.jitrace.app.insight.industry;
 
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -19,7 +19,7 @@ class PackFindingRepository {
         this.session = session;
     }
 
-    void add(ItemEvent step, PackFinding finding, String goods, int items) {
+    void add(ItemJourneyStep step, PackFinding finding, String goods, int items) {
         Sql.insert(
                 session,
                 "INSERT INTO pack_finding (leaf_index, pack, code, severity, text_en, text_zh, goods, items, author, found_at)",

@@ -10,9 +10,9 @@ import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.organisation.job.PrivateResultFile;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
-import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
-import com.jitrace.app.table.CsvLine;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
+import com.jitrace.app.table.CsvLineWriter;
 import com.jitrace.app.text.Language;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.spi.Report;
@@ -127,16 +127,16 @@ class PackReportJob implements JobHandler {
         /** Returns the key of a text when it cannot be finished. */
         Optional<String> write(Writer out, long from, long until) throws IOException {
             out.write(BYTE_ORDER_MARK
-                    + CsvLine.of(report.report().columnKeys().stream()
+                    + CsvLineWriter.of(report.report().columnKeys().stream()
                             .map(key -> report.pack().text(key).in(language))
                             .toList()));
-            ItemEvent.Id start = read(events -> events.before(from - BLOCK_WITHIN.toMillis()));
+            ItemJourneyStep.Id start = read(events -> events.before(from - BLOCK_WITHIN.toMillis()));
             long end = read(events -> events.before(until + BLOCK_WITHIN.toMillis()))
                     .leafIndex();
-            for (List<ItemEvent> steps = next(start, end);
+            for (List<ItemJourneyStep> steps = next(start, end);
                     !steps.isEmpty();
                     steps = next(steps.getLast().id(), end)) {
-                for (ItemEvent step : steps) {
+                for (ItemJourneyStep step : steps) {
                     run.progress(step.leafIndex() - start.leafIndex(), end - start.leafIndex());
                     if (from <= step.happenedAt() && step.happenedAt() < until && !write(out, step)) {
                         return Optional.of("packs.report-failed");
@@ -150,7 +150,7 @@ class PackReportJob implements JobHandler {
         }
 
         /** False when the pack fails, or was switched off meanwhile. */
-        private boolean write(Writer out, ItemEvent step) throws IOException {
+        private boolean write(Writer out, ItemJourneyStep step) throws IOException {
             for (SimilarItemGroup group :
                     databases.readOnly(run.organisation(), () -> packItemContextFactory.after(query, step))) {
                 Optional<List<List<String>>> answer = group.packs().stream()
@@ -166,7 +166,7 @@ class PackReportJob implements JobHandler {
                     return false;
                 }
                 for (List<String> row : answer.get()) {
-                    String line = CsvLine.withNumbers(row);
+                    String line = CsvLineWriter.withNumbers(row);
                     out.write(line);
                     rows++;
                     characters += line.length();
@@ -177,7 +177,7 @@ class PackReportJob implements JobHandler {
                     .isPresent();
         }
 
-        private List<ItemEvent> next(ItemEvent.Id last, long end) {
+        private List<ItemJourneyStep> next(ItemJourneyStep.Id last, long end) {
             return read(events -> events.after(last, STEPS_PER_QUERY_MAX)).stream()
                     .filter(step -> step.leafIndex() < end)
                     .toList();

@@ -1,6 +1,6 @@
 package com.jitrace.app.insight.industry;
 
-import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.extension.BrandOwnRulePack;
 import com.jitrace.app.extension.ruleset.RuleDryRunResult;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,7 +47,7 @@ final class RuleDryRunTally {
         return counts.computeIfAbsent(code, first -> new Count());
     }
 
-    RuleDryRunResult result(OwnRules draft, long steps, boolean complete) {
+    RuleDryRunResult result(BrandOwnRulePack draft, long steps, boolean complete) {
         return new RuleDryRunResult(
                 steps,
                 complete,

@@ -1,14 +1,14 @@
 package com.jitrace.app.insight.industry;
 
-import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.extension.BrandOwnRulePack;
 import com.jitrace.app.extension.PackItemView;
+import com.jitrace.app.goods.context.PackContextHistoryEditor;
 import com.jitrace.app.goods.context.PackContextPurpose;
-import com.jitrace.app.goods.context.PackHistoryEditor;
 import com.jitrace.app.goods.context.PackItemContextFactory;
 import com.jitrace.app.goods.context.SimilarItemGroup;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.spi.Act;
 import com.jitrace.spi.Circumstances;
 import com.jitrace.spi.ItemContext;
@@ -30,7 +30,7 @@ class StepRuleReplay {
      * @param after the goods as the step left them
      * @param before the same item for the rules, with the step's circumstances
      */
-    record Replayed(ItemEvent event, SimilarItemGroup goods, PackItemView after, PackItemView before) {
+    record Replayed(ItemJourneyStep event, SimilarItemGroup goods, PackItemView after, PackItemView before) {
         ProcessStep step() {
             return after.context().steps().getLast();
         }
@@ -46,18 +46,21 @@ class StepRuleReplay {
     }
 
     /** With the own rules that were in force before each step on the chain. */
-    List<Replayed> of(OrganisationId brand, String brandParty, List<ItemEvent> steps) {
-        Map<ItemEvent.Id, OwnRules> inForce = databases.readOnly(
+    List<Replayed> of(OrganisationId brand, String brandParty, List<ItemJourneyStep> steps) {
+        Map<ItemJourneyStep.Id, BrandOwnRulePack> inForce = databases.readOnly(
                 brand,
                 () -> steps.stream()
-                        .collect(Collectors.toMap(ItemEvent::id, step -> packItemContextFactory.ownRules(step))));
-        return of(brand, brandParty, steps, step -> inForce.getOrDefault(step.id(), OwnRules.NONE));
+                        .collect(Collectors.toMap(ItemJourneyStep::id, step -> packItemContextFactory.ownRules(step))));
+        return of(brand, brandParty, steps, step -> inForce.getOrDefault(step.id(), BrandOwnRulePack.NONE));
     }
 
     /** One for each step, pack and group of goods, with today's values of product and lot. */
     List<Replayed> of(
-            OrganisationId brand, String brandParty, List<ItemEvent> steps, Function<ItemEvent, OwnRules> own) {
-        Function<ItemEvent, PackContextPurpose> queries = step -> new PackContextPurpose(
+            OrganisationId brand,
+            String brandParty,
+            List<ItemJourneyStep> steps,
+            Function<ItemJourneyStep, BrandOwnRulePack> own) {
+        Function<ItemJourneyStep, PackContextPurpose> queries = step -> new PackContextPurpose(
                         PackContextPurpose.Purpose.RULES,
                         brandParty,
                         "",
@@ -66,7 +69,7 @@ class StepRuleReplay {
                         "")
                 .withOwn(Optional.of(own.apply(step)).filter(rules -> judges(rules, step)));
         return databases.readOnly(brand, () -> {
-            Map<ItemEvent.Id, List<SimilarItemGroup>> groups = packItemContextFactory.after(queries, steps);
+            Map<ItemJourneyStep.Id, List<SimilarItemGroup>> groups = packItemContextFactory.after(queries, steps);
             return steps.stream()
                     .flatMap(step -> groups.getOrDefault(step.id(), List.of()).stream()
                             .flatMap(group -> {
@@ -78,7 +81,7 @@ class StepRuleReplay {
         });
     }
 
-    static boolean judges(OwnRules rules, ItemEvent step) {
+    static boolean judges(BrandOwnRulePack rules, ItemJourneyStep step) {
         return switch (step.act()) {
             case "observe" -> !step.doc().isEmpty() && !rules.file().steps().isEmpty();
             case "assemble" -> rules.concerns(step.id().part() > 0 ? "build-in" : "assemble");
@@ -89,8 +92,9 @@ class StepRuleReplay {
         };
     }
 
-    private static Replayed replayed(SimilarItemGroup group, PackItemView after, ItemEvent step, Set<String> markets) {
-        ItemContext before = PackHistoryEditor.beforeLast(
+    private static Replayed replayed(
+            SimilarItemGroup group, PackItemView after, ItemJourneyStep step, Set<String> markets) {
+        ItemContext before = PackContextHistoryEditor.beforeLast(
                 after.context(), PackItemContextFactory.status(step.prior().status()));
         return new Replayed(
                 step,

@@ -1,9 +1,9 @@
 package com.jitrace.app.insight.monthly;
 
-import com.jitrace.app.channel.flow.ChannelCheckSumQueries;
-import com.jitrace.app.channel.flow.ChannelFilter;
+import com.jitrace.app.channel.flow.ChannelMapFilter;
+import com.jitrace.app.channel.flow.FilteredCheckTotalQueries;
 import com.jitrace.app.channel.flow.PartnerDiversionRank;
-import com.jitrace.app.channel.flow.PlaceCheckSum;
+import com.jitrace.app.channel.flow.PlaceCheckTotal;
 import com.jitrace.app.consumer.scananalysis.MonthlyCheckCount;
 import com.jitrace.app.consumer.scananalysis.MonthlyCheckQueries;
 import com.jitrace.app.geo.AdministrativeDivisions;
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 
 /** Reads a month's figures by region, city and suspected partner, in the caller's transaction on the brand's database. */
 record MonthChannelQueries(
-        ChannelCheckSumQueries.Factory channelQueriesFactory,
+        FilteredCheckTotalQueries.Factory channelQueriesFactory,
         MonthlyCheckQueries scanAnalysisQueries,
         MonthUnsealingQueries monthUnsealingQueries,
         YearMonth month,
@@ -34,8 +34,8 @@ record MonthChannelQueries(
             Map<String, PlaceScans> regions, Map<String, PlaceScans> cities, Map<String, Diversion> diversions) {}
 
     ChannelSums sums(Language language) {
-        ChannelCheckSumQueries channels = channelQueriesFactory.create(
-                new ChannelFilter(month.lengthOfMonth(), "", "", ""),
+        FilteredCheckTotalQueries channels = channelQueriesFactory.create(
+                new ChannelMapFilter(month.lengthOfMonth(), "", "", ""),
                 month.atEndOfMonth().toEpochDay());
         Map<String, PlaceScans> regions = sums(scanAnalysisQueries.byRegion(month), channels.places());
         Map<String, Long> opened = monthUnsealingQueries.byArea(month, zone);
@@ -57,7 +57,7 @@ record MonthChannelQueries(
                         .collect(Collectors.toMap(PartnerDiversionRank::party, rank -> diversion(rank, language))));
     }
 
-    private static Map<String, PlaceScans> sums(List<MonthlyCheckCount> checks, List<PlaceCheckSum> outside) {
+    private static Map<String, PlaceScans> sums(List<MonthlyCheckCount> checks, List<PlaceCheckTotal> outside) {
         Map<String, PlaceScans> sums = new HashMap<>();
         checks.forEach(one -> sums.put(one.name(), new PlaceScans(one.checks(), one.items(), 0)));
         outside.forEach(one ->
@@ -77,13 +77,13 @@ record MonthChannelQueries(
     /** Holds what each {@link MonthChannelQueries} needs, so that its callers do not. */
     @Dependent
     static class Factory {
-        private final ChannelCheckSumQueries.Factory channelQueriesFactory;
+        private final FilteredCheckTotalQueries.Factory channelQueriesFactory;
         private final MonthlyCheckQueries monthlyCheckQueries;
         private final MonthUnsealingQueries monthUnsealingQueries;
 
         @Inject
         Factory(
-                ChannelCheckSumQueries.Factory channelQueriesFactory,
+                FilteredCheckTotalQueries.Factory channelQueriesFactory,
                 MonthlyCheckQueries monthlyCheckQueries,
                 MonthUnsealingQueries monthUnsealingQueries) {
             this.channelQueriesFactory = channelQueriesFactory;

@@ -1,6 +1,6 @@
 package com.jitrace.app.insight.monthly;
 
-import com.jitrace.app.consumer.unsealing.UnsealingRepository;
+import com.jitrace.app.consumer.unsealing.OpenedItemRepository;
 import com.jitrace.app.sync.readmodel.SaleQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -15,19 +15,19 @@ import java.util.stream.Stream;
 /** Counts the items that were opened in a month as sold, in the caller's transaction on the brand's database. */
 @Dependent
 class MonthUnsealingQueries {
-    private final UnsealingRepository unsealingRepository;
+    private final OpenedItemRepository openedItemRepository;
     private final SaleQueries saleQueries;
 
     @Inject
-    MonthUnsealingQueries(UnsealingRepository unsealingRepository, SaleQueries saleQueries) {
-        this.unsealingRepository = unsealingRepository;
+    MonthUnsealingQueries(OpenedItemRepository openedItemRepository, SaleQueries saleQueries) {
+        this.openedItemRepository = openedItemRepository;
         this.saleQueries = saleQueries;
     }
 
     /** By the code of the city, or of the region if no city is known. */
     Map<String, Long> byArea(YearMonth month, ZoneId zone) {
         return opened(month, zone)
-                .collect(Collectors.groupingBy(UnsealingRepository.OpenedItem::area, Collectors.counting()));
+                .collect(Collectors.groupingBy(OpenedItemRepository.OpenedItem::area, Collectors.counting()));
     }
 
     /** By party, without the items that are counted by their recorded sale. */
@@ -37,11 +37,11 @@ class MonthUnsealingQueries {
                 .filter(item -> !item.partner().isEmpty())
                 .filter(item -> !sold.computeIfAbsent(item.ref(), saleQueries::recordedIn)
                         .get(item.itemIndex()))
-                .collect(Collectors.groupingBy(UnsealingRepository.OpenedItem::partner, Collectors.counting()));
+                .collect(Collectors.groupingBy(OpenedItemRepository.OpenedItem::partner, Collectors.counting()));
     }
 
-    private Stream<UnsealingRepository.OpenedItem> opened(YearMonth month, ZoneId zone) {
-        return unsealingRepository
+    private Stream<OpenedItemRepository.OpenedItem> opened(YearMonth month, ZoneId zone) {
+        return openedItemRepository
                 .openedBetween(
                         MonthlyReportQueries.start(month, zone), MonthlyReportQueries.start(month.plusMonths(1), zone))
                 .stream();

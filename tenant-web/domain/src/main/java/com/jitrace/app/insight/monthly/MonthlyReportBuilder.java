@@ -10,7 +10,7 @@ import com.jitrace.app.insight.monthly.MonthlyReport.Line;
 import com.jitrace.app.insight.monthly.MonthlyReport.PartnerTrade;
 import com.jitrace.app.insight.monthly.MonthlyReport.PlaceScans;
 import com.jitrace.app.insight.monthly.MonthlyReport.Scans;
-import com.jitrace.app.organisation.partner.PartnerEntry;
+import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.site.SiteQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -87,8 +87,8 @@ class MonthlyReportBuilder {
 
     MonthlyReport of(OrganisationId brand, YearMonth month, Texts text) {
         String name = organisationDirectory.find(brand).orElseThrow().name();
-        Map<String, String> partnerNames =
-                partnerLookup.all(brand).stream().collect(Collectors.toMap(PartnerEntry::party, PartnerEntry::name));
+        Map<String, String> partnerNames = partnerLookup.all(brand).stream()
+                .collect(Collectors.toMap(PartnerDirectoryEntry::party, PartnerDirectoryEntry::name));
         boolean complete = month.isBefore(thisMonth(brand));
         return databases.inTransaction(brand, () -> {
             ZoneId zone = siteQueries.zone();

@@ -63,7 +63,7 @@ public class SearchQueries {
     }
 
     public List<SearchMatch> find(String typed) {
-        SearchText text = new SearchText(typed);
+        SearchTextInterpretation text = new SearchTextInterpretation(typed);
         if (text.text().length() < CHARACTERS_MIN) {
             return List.of();
         }
@@ -93,7 +93,7 @@ public class SearchQueries {
                 .toList();
     }
 
-    private List<SearchMatch> numbered(SearchText text) {
+    private List<SearchMatch> numbered(SearchTextInterpretation text) {
         return text
                 .numbered()
                 .filter(item -> isKnown(item.ref(), item.first()))
@@ -124,7 +124,7 @@ public class SearchQueries {
                 .toList();
     }
 
-    private List<SearchMatch> near(SearchText text) {
+    private List<SearchMatch> near(SearchTextInterpretation text) {
         return codes.locate(codes.nearest(text.code())).values().stream()
                 .filter(item -> isKnown(item.ref(), item.index()))
                 .map(item -> new SearchMatch(
@@ -157,7 +157,7 @@ public class SearchQueries {
                 : List.of();
     }
 
-    private List<SearchMatch> orders(SearchText text) {
+    private List<SearchMatch> orders(SearchTextInterpretation text) {
         String ref = text.ref();
         List<String> ownParties = goodsNameQueries.ownParties();
         return read(() -> goodsSumQueries.isFollowed(ref, ownParties))

@@ -9,8 +9,8 @@ import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.PagedRows;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.GoodsSumKey;
@@ -124,12 +124,12 @@ public class GoodsListQueries {
     }
 
     /** Newest first, for programs; it counts only the first rows. */
-    public ListPage<GoodsRow> page(GoodsFilter filter, int number) {
+    public PagedRows<GoodsRow> page(GoodsFilter filter, int number) {
         Sql source = Sql.of("? WHERE ?", goodsNameQueries.followedGoods(), condition(filter));
         Sql movable = movable();
         return databases.inTransaction(
                 user.required().organisation(),
-                () -> ListPage.read(
+                () -> PagedRows.read(
                         session,
                         source,
                         number,

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
-import com.jitrace.app.organisation.partner.PartnerEntry;
+import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -93,7 +93,7 @@ public class GoodsNameQueries {
     /** One of those, without going through all. */
     public Optional<String> party(String id) {
         return Optional.ofNullable(others().get(id))
-                .or(() -> directory().find(id).map(PartnerEntry::name));
+                .or(() -> directory().find(id).map(PartnerDirectoryEntry::name));
     }
 
     /** Its own partners. */

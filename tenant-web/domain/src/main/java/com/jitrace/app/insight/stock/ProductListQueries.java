@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.BatchQueries;
+import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.app.sync.readmodel.GoodsSumQueries;
 import com.jitrace.app.sync.readmodel.StockQueries;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -49,7 +49,7 @@ public class ProductListQueries {
     private final Clock clock;
     private final Session session;
     private final GoodsSumQueries goodsSumQueries;
-    private final BatchQueries batchQueries;
+    private final BatchLotAndProductQueries batchLotAndProductQueries;
 
     @Inject
     ProductListQueries(
@@ -58,13 +58,13 @@ public class ProductListQueries {
             Clock clock,
             Session session,
             GoodsSumQueries goodsSumQueries,
-            BatchQueries batchQueries) {
+            BatchLotAndProductQueries batchLotAndProductQueries) {
         this.databases = databases;
         this.user = user;
         this.clock = clock;
         this.session = session;
         this.goodsSumQueries = goodsSumQueries;
-        this.batchQueries = batchQueries;
+        this.batchLotAndProductQueries = batchLotAndProductQueries;
     }
 
     /** The text is a part of a name, GTIN or SKU. */
@@ -176,7 +176,7 @@ public class ProductListQueries {
 
     /** Those of these orders that are on the chain. */
     public List<String> certified(List<String> refs) {
-        return read(() -> batchQueries.productsByRef(Set.copyOf(refs))).keySet().stream()
+        return read(() -> batchLotAndProductQueries.productsByRef(Set.copyOf(refs))).keySet().stream()
                 .sorted()
                 .toList();
     }

@@ -130,7 +130,7 @@ class AccountRepository {
     }
 
     /** The invitations and resets by which members of an organisation have let each other in. */
-    List<LinkedAccountFinder.Sponsorship> sponsorshipsSince(String organisationId, long since) {
+    List<SamePersonAccountFinder.Sponsorship> sponsorshipsSince(String organisationId, long since) {
         Sql team = Sql.of("SELECT t.id FROM account t WHERE t.organisation_id = ?", organisationId);
         Sql recent = Sql.of("sponsored_at > ? AND sponsor_id IN (?)", since, team);
         return Sql.of(
@@ -140,7 +140,7 @@ class AccountRepository {
                         recent,
                         team,
                         recent)
-                .list(session, LinkedAccountFinder.Sponsorship.class);
+                .list(session, SamePersonAccountFinder.Sponsorship.class);
     }
 
     /** Deletes its factors, sessions, mailbox, password links and the grants of its identity provider. */

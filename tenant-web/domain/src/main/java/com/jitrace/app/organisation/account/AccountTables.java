@@ -19,7 +19,7 @@ class AccountTables implements TableOwner {
         return List.of(
                 DatabaseTable.ofControlDatabase("account"),
                 DatabaseTable.ofControlDatabase("account_reset")
-                        .deletedAfter(LinkedAccountFinder.COUNTED_FOR, "sponsored_at"),
+                        .deletedAfter(SamePersonAccountFinder.COUNTED_FOR, "sponsored_at"),
                 DatabaseTable.ofControlDatabase("api_key")
                         .withKey("hash")
                         .deletedAfter(KEPT_AFTER_EXPIRY, "expires_at", "revoked_at = 0")

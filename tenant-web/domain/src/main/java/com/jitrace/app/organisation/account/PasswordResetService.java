@@ -42,7 +42,7 @@ public class PasswordResetService {
     public record NoLink(String code) implements Help {}
 
     private final Databases databases;
-    private final LinkedAccountFinder linkedAccountFinder;
+    private final SamePersonAccountFinder samePersonAccountFinder;
     private final PasswordLinkService passwordLinkService;
     private final SecurityLog log;
     private final CurrentUser user;
@@ -52,14 +52,14 @@ public class PasswordResetService {
     @Inject
     PasswordResetService(
             Databases databases,
-            LinkedAccountFinder linkedAccountFinder,
+            SamePersonAccountFinder samePersonAccountFinder,
             PasswordLinkService passwordLinkService,
             SecurityLog log,
             CurrentUser user,
             AccountRepository accountRepository,
             PasswordLinkRepository passwordLinkRepository) {
         this.databases = databases;
-        this.linkedAccountFinder = linkedAccountFinder;
+        this.samePersonAccountFinder = samePersonAccountFinder;
         this.passwordLinkService = passwordLinkService;
         this.log = log;
         this.user = user;
@@ -123,7 +123,7 @@ public class PasswordResetService {
     private Link make(Account account, SignedInUser helper) {
         String token = passwordLinkService.make(account, helper.accountId());
         boolean pending = !account.organisationId().equals(helper.organisationId())
-                && linkedAccountFinder.hasSecondOperator(helper);
+                && samePersonAccountFinder.hasSecondOperator(helper);
         if (pending) {
             passwordLinkRepository
                     .find(SecretTokens.sha256(token))
@@ -137,7 +137,7 @@ public class PasswordResetService {
     @Allowed(Role.OPERATOR)
     public List<PendingLink> toConfirm() {
         return databases.inControlTransaction(() -> passwordLinkService.unconfirmed().stream()
-                .filter(link -> !linkedAccountFinder.mayBeOnePerson(user.required(), link.createdBy()))
+                .filter(link -> !samePersonAccountFinder.mayBeOnePerson(user.required(), link.createdBy()))
                 .map(link -> accountRepository.describe(link))
                 .toList());
     }
@@ -153,7 +153,7 @@ public class PasswordResetService {
                             accountRepository.describe(one).organisationId().equals(organisationId))
                     .findFirst();
             if (link.isEmpty()
-                    || linkedAccountFinder.mayBeOnePerson(second, link.get().createdBy())) {
+                    || samePersonAccountFinder.mayBeOnePerson(second, link.get().createdBy())) {
                 return Optional.of(link.isEmpty() ? "password.link-none" : "password.link-same");
             }
             link.get().confirm();

@@ -47,7 +47,7 @@ public class ApprovalRequest {
     @SuppressWarnings("NullAway.Init")
     protected ApprovalRequest() {}
 
-    ApprovalRequest(String id, SignedInUser who, ApprovalQuestion question, long now) {
+    ApprovalRequest(String id, SignedInUser who, ApprovalRequestContent question, long now) {
         this.id = id;
         this.kind = question.kind();
         this.subject = question.subject();

@@ -2,8 +2,8 @@ package com.jitrace.app.organisation.approval;
 
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.LinkedAccountFinder;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SamePersonAccountFinder;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.session.RequestOrigin;
@@ -52,7 +52,7 @@ public class ApprovalService {
     private final UnitOfWork unitOfWork;
     private final Instance<ApprovalHandler> decidables;
     private final EventPublisher eventPublisher;
-    private final LinkedAccountFinder linkedAccountFinder;
+    private final SamePersonAccountFinder samePersonAccountFinder;
     private final ApprovalRequestRepository approvalRequestRepository;
 
     @Inject
@@ -60,17 +60,17 @@ public class ApprovalService {
             UnitOfWork unitOfWork,
             @Any Instance<ApprovalHandler> decidables,
             EventPublisher eventPublisher,
-            LinkedAccountFinder linkedAccountFinder,
+            SamePersonAccountFinder samePersonAccountFinder,
             ApprovalRequestRepository approvalRequestRepository) {
         this.unitOfWork = unitOfWork;
         this.decidables = decidables;
         this.eventPublisher = eventPublisher;
-        this.linkedAccountFinder = linkedAccountFinder;
+        this.samePersonAccountFinder = samePersonAccountFinder;
         this.approvalRequestRepository = approvalRequestRepository;
     }
 
     /** Stores a request of the signed-in user, in the caller's transaction on the organisation's database. */
-    public ApprovalRequest ask(ApprovalQuestion question) {
+    public ApprovalRequest ask(ApprovalRequestContent question) {
         ApprovalHandler handler = handler(question.kind());
         if (handler.needsRecentFactor()) {
             RequestOrigin.requireRecentFactor();
@@ -89,7 +89,7 @@ public class ApprovalService {
             return new NotFound();
         }
         Optional<ApprovalRequest> approved = find(id).filter(request -> approve && isFor(request, who));
-        Optional<ApprovalRequest> tooClose = approved.filter(request -> linkedAccountFinder.anotherMustDecide(
+        Optional<ApprovalRequest> tooClose = approved.filter(request -> samePersonAccountFinder.anotherMustDecide(
                 who, request.askedBy(), handler(request.kind()).deciders()));
         if (tooClose.isPresent()) {
             return new Hindered("approvals.sponsored", List.of(tooClose.get().askedByName()));

@@ -2,8 +2,8 @@ package com.jitrace.app.organisation.approval;
 
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.LinkedAccountFinder;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SamePersonAccountFinder;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.factor.SessionAssuranceService;
 import com.jitrace.app.organisation.session.RequestOrigin;
@@ -26,7 +26,7 @@ public class SoleApprovalService {
 
     private final UnitOfWork unitOfWork;
     private final ApprovalService approvalService;
-    private final LinkedAccountFinder linkedAccountFinder;
+    private final SamePersonAccountFinder samePersonAccountFinder;
     private final SessionAssuranceService sessionAssuranceService;
     private final AccountService accountService;
     private final ApprovalRequestRepository approvalRequestRepository;
@@ -35,20 +35,21 @@ public class SoleApprovalService {
     SoleApprovalService(
             UnitOfWork unitOfWork,
             ApprovalService approvalService,
-            LinkedAccountFinder linkedAccountFinder,
+            SamePersonAccountFinder samePersonAccountFinder,
             SessionAssuranceService sessionAssuranceService,
             AccountService accountService,
             ApprovalRequestRepository approvalRequestRepository) {
         this.unitOfWork = unitOfWork;
         this.approvalService = approvalService;
-        this.linkedAccountFinder = linkedAccountFinder;
+        this.samePersonAccountFinder = samePersonAccountFinder;
         this.sessionAssuranceService = sessionAssuranceService;
         this.accountService = accountService;
         this.approvalRequestRepository = approvalRequestRepository;
     }
 
     public boolean isAlone() {
-        return unitOfWork.user().has(Role.BRAND_ADMIN) && linkedAccountFinder.isOnlyAdministrator(unitOfWork.user());
+        return unitOfWork.user().has(Role.BRAND_ADMIN)
+                && samePersonAccountFinder.isOnlyAdministrator(unitOfWork.user());
     }
 
     public boolean isSignInFresh() {

@@ -31,7 +31,7 @@ class DomainEventRepository {
     /** Numbers the oldest events that have no number, and returns how many. */
     int numberSome(int rowsMax) {
         // the lock comes before any other read, so that the list is newer than the last numbering
-        long last = lockCounter(EventCounter.NUMBERS);
+        long last = lockCounter(EventLogCounterKind.NUMBERS);
         List<Long> ids = Sql.of("SELECT id FROM domain_event WHERE number IS NULL ORDER BY id LIMIT ?", rowsMax)
                 .list(session, row -> row.getLong("id"));
         if (!ids.isEmpty()) {
@@ -39,7 +39,7 @@ class DomainEventRepository {
             // without the hint the server may scan a small table, and wait for the rows of open transactions
             Sql.of("UPDATE domain_event FORCE INDEX (PRIMARY) SET number = id + ? WHERE id IN (?)", shift, ids)
                     .execute(session);
-            setCounter(EventCounter.NUMBERS, ids.getLast() + shift);
+            setCounter(EventLogCounterKind.NUMBERS, ids.getLast() + shift);
         }
         return ids.size();
     }
@@ -64,7 +64,7 @@ class DomainEventRepository {
                 == 1;
     }
 
-    void setCounter(EventCounter counter, long reached) {
+    void setCounter(EventLogCounterKind counter, long reached) {
         Sql.of("UPDATE event_counter SET reached = ? WHERE id = ?", reached, counter.id)
                 .execute(session);
     }
@@ -158,7 +158,7 @@ class DomainEventRepository {
     }
 
     /** Its newest value; the row stays locked until the transaction ends. */
-    long lockCounter(EventCounter counter) {
+    long lockCounter(EventLogCounterKind counter) {
         return Sql.of("SELECT reached FROM event_counter WHERE id = ? FOR UPDATE", counter.id)
                 .number(session);
     }

@@ -39,14 +39,15 @@ public class EventLog {
     /** The number after which a new reader gets only what happens from now on. */
     public long lastNumber(OrganisationId organisation) {
         numberNewEvents(organisation);
-        return databases.inTransaction(organisation, () -> domainEventRepository.lockCounter(EventCounter.NUMBERS));
+        return databases.inTransaction(
+                organisation, () -> domainEventRepository.lockCounter(EventLogCounterKind.NUMBERS));
     }
 
     /** Gives the following events numbers above this one. */
     public void skipTo(OrganisationId organisation, long number) {
         databases.inTransaction(organisation, () -> {
-            long reached = domainEventRepository.lockCounter(EventCounter.NUMBERS);
-            domainEventRepository.setCounter(EventCounter.NUMBERS, Math.max(number, reached));
+            long reached = domainEventRepository.lockCounter(EventLogCounterKind.NUMBERS);
+            domainEventRepository.setCounter(EventLogCounterKind.NUMBERS, Math.max(number, reached));
             return true;
         });
     }

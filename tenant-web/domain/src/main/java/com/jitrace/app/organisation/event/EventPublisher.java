@@ -46,8 +46,8 @@ public class EventPublisher {
 
     /** Publishes the events of a certified block, unless that was done before the read model was rebuilt. */
     public void publishBlock(long height, List<? extends DomainEvent> events) {
-        if (!events.isEmpty() && domainEventRepository.lockCounter(EventCounter.BLOCKS) < height) {
-            domainEventRepository.setCounter(EventCounter.BLOCKS, height);
+        if (!events.isEmpty() && domainEventRepository.lockCounter(EventLogCounterKind.BLOCKS) < height) {
+            domainEventRepository.setCounter(EventLogCounterKind.BLOCKS, height);
             insert(events);
         }
     }

@@ -16,7 +16,7 @@ public class UsedFeatureQueries {
     private final Session session;
 
     @Inject
-    UsedFeatureQueries(@Any Instance<FeatureUse> uses, Session session) {
+    UsedFeatureQueries(@Any Instance<FeatureUsageProbe> uses, Session session) {
         query = Sql.joined(
                 " UNION ALL ",
                 uses.stream()
@@ -28,7 +28,7 @@ public class UsedFeatureQueries {
         this.session = session;
     }
 
-    public Set<Feature> in() {
-        return query.texts(session).stream().map(Feature::valueOf).collect(Collectors.toUnmodifiableSet());
+    public Set<OptionalBrandFeature> in() {
+        return query.texts(session).stream().map(OptionalBrandFeature::valueOf).collect(Collectors.toUnmodifiableSet());
     }
 }

@@ -13,18 +13,19 @@ public class UnconfirmedAccessFinder {
     public record Lapse(String notification, String page, AccessGrantor grantor) {}
 
     private final Instance<LongLivedAccessKind> kinds;
-    private final GrantorQueries grantorQueries;
+    private final AccessGrantorValidityQueries accessGrantorValidityQueries;
 
     @Inject
-    UnconfirmedAccessFinder(@Any Instance<LongLivedAccessKind> kinds, GrantorQueries grantorQueries) {
+    UnconfirmedAccessFinder(
+            @Any Instance<LongLivedAccessKind> kinds, AccessGrantorValidityQueries accessGrantorValidityQueries) {
         this.kinds = kinds;
-        this.grantorQueries = grantorQueries;
+        this.accessGrantorValidityQueries = accessGrantorValidityQueries;
     }
 
     public List<Lapse> of(OrganisationId organisation) {
         return kinds.stream()
                 .flatMap(kind -> kind.grantors(organisation).stream()
-                        .filter(grantor -> !grantorQueries.holds(grantor))
+                        .filter(grantor -> !accessGrantorValidityQueries.holds(grantor))
                         .map(grantor -> new Lapse(kind.notification(), kind.page(), grantor)))
                 .toList();
     }

@@ -40,7 +40,8 @@ record CheckedImportFile(ImportFileCheck check, Importer.Writer writer) {
     }
 
     private static void checkValues(Importer importer, ImportFileCheck check, LocalDate today) {
-        VoidedRowCheck marks = new VoidedRowCheck(check, importer.marks(check.file(), check.options()), today);
+        RowMarkedVoidDetector marks =
+                new RowMarkedVoidDetector(check, importer.marks(check.file(), check.options()), today);
         if (importer.recordedOnceAs(check.options()).isPresent()) {
             marks.ofEvents();
         } else {

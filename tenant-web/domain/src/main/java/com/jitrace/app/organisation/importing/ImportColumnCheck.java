@@ -2,7 +2,7 @@ package com.jitrace.app.organisation.importing;
 
 import com.jitrace.app.table.CellValueKind;
 import com.jitrace.app.table.ColumnChoices;
-import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.ColumnSample;
 import com.jitrace.app.table.DamagedIdentifierDetector;
 import com.jitrace.app.table.FieldFault;
@@ -110,16 +110,16 @@ final class ImportColumnCheck {
         if (!other.tellsRowsApart() || nameTheSame(own, other)) {
             return false;
         } else if (field.isCalled(header)) {
-            return isDoubtful || !ColumnHeader.isSecondName(header);
+            return isDoubtful || !ColumnHeaderDictionary.isSecondName(header);
         }
         return other.looksLikeIdentifiers()
                 && (own.isCounter()
-                        ? !NO_IDENTIFIERS.contains(ColumnHeader.kindOf(header))
-                        : isDoubtful && !ColumnHeader.isKnown(header));
+                        ? !NO_IDENTIFIERS.contains(ColumnHeaderDictionary.kindOf(header))
+                        : isDoubtful && !ColumnHeaderDictionary.isKnown(header));
     }
 
     private boolean isEndOfRange(ColumnSample own, int column) {
-        if (!ColumnHeader.LAST.test(file.table().header().get(column))) {
+        if (!ColumnHeaderDictionary.LAST.test(file.table().header().get(column))) {
             return false;
         }
         ColumnSample last = ColumnSample.of(file.table(), column);

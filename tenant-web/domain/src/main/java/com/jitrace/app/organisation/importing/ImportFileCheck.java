@@ -4,7 +4,7 @@ import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
 import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.table.ColumnChoices;
-import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.ColumnSample;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.MappedTable;
@@ -101,7 +101,7 @@ public final class ImportFileCheck {
     }
 
     /** Makes an unused column with one of these headers a fault, until it is matched or left out on purpose. */
-    public void askAbout(ColumnHeader... headers) {
+    public void askAbout(ColumnHeaderDictionary... headers) {
         Stream.of(headers).flatMap(file::undecided).forEach(this::askAbout);
     }
 

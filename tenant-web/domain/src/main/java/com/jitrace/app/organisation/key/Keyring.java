@@ -101,7 +101,8 @@ public class Keyring {
 
     /** Wraps the organisation's key, if it has one, with the present key-encryption key. */
     void rewrap(OrganisationId organisation, KeyEncryptionKey previous) {
-        Optional<OrganisationKey> found = organisationKeyRepository.findOrganisationKey(OrganisationKey.ONLY);
+        Optional<OrganisationEncryptionKey> found =
+                organisationKeyRepository.findOrganisationKey(OrganisationEncryptionKey.ONLY);
         if (found.isPresent()) {
             byte[] key = KeyWrapper.unwrapWithEither(
                     previous.bytes(), kek.bytes(), found.get().wrapped(), organisation.value(), "organisation key", "");
@@ -113,18 +114,19 @@ public class Keyring {
     /** False if the organisation has no key yet; throws if its key does not open. */
     boolean opens(OrganisationId organisation) {
         return organisationKeyRepository
-                        .findOrganisationKey(OrganisationKey.ONLY)
+                        .findOrganisationKey(OrganisationEncryptionKey.ONLY)
                         .isPresent()
                 && organisationKey(organisation).length == KEY_BYTES;
     }
 
     private byte[] organisationKey(OrganisationId organisation) {
-        Optional<OrganisationKey> found = organisationKeyRepository.findOrganisationKey(OrganisationKey.ONLY);
+        Optional<OrganisationEncryptionKey> found =
+                organisationKeyRepository.findOrganisationKey(OrganisationEncryptionKey.ONLY);
         if (found.isPresent()) {
             return KeyWrapper.unwrap(kek.bytes(), found.get().wrapped(), organisation.value(), "organisation key", "");
         }
         byte[] key = random();
-        organisationKeyRepository.insert(new OrganisationKey(
+        organisationKeyRepository.insert(new OrganisationEncryptionKey(
                 KeyWrapper.wrap(kek.bytes(), key, organisation.value(), "organisation key", "", random),
                 clock.millis()));
         return key;

@@ -38,16 +38,16 @@ public class OrganisationKeyRepository {
         session.persist(partyKey);
     }
 
-    Optional<OrganisationKey> findOrganisationKey(int id) {
-        return Optional.ofNullable(session.find(OrganisationKey.class, id));
+    Optional<OrganisationEncryptionKey> findOrganisationKey(int id) {
+        return Optional.ofNullable(session.find(OrganisationEncryptionKey.class, id));
     }
 
     void setWrappedKey(byte[] wrapped) {
-        Sql.of("UPDATE organisation_key SET wrapped = ? WHERE id = ?", wrapped, OrganisationKey.ONLY)
+        Sql.of("UPDATE organisation_key SET wrapped = ? WHERE id = ?", wrapped, OrganisationEncryptionKey.ONLY)
                 .execute(session);
     }
 
-    void insert(OrganisationKey organisationKey) {
+    void insert(OrganisationEncryptionKey organisationKey) {
         session.persist(organisationKey);
     }
 }

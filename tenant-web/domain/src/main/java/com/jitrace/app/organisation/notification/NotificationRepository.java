@@ -24,7 +24,7 @@ public class NotificationRepository {
                         Notification.class)
                 .setParameter("account", who.accountId())
                 .setParameter("upTo", upTo)
-                .setMaxResults(Notifications.ROWS_MAX)
+                .setMaxResults(UserNotificationReader.ROWS_MAX)
                 .list();
     }
 

@@ -64,13 +64,13 @@ class SecurityEventListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(SecurityLog.EntryWritten.TYPE, AccessWarningEvent.TYPE);
+        return Set.of(SecurityLog.EntryWritten.TYPE, AccessStoppedWorkingEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
-        if (event.type().equals(AccessWarningEvent.TYPE)) {
-            AccessWarningEvent warning = event.as(AccessWarningEvent.class);
+        if (event.type().equals(AccessStoppedWorkingEvent.TYPE)) {
+            AccessStoppedWorkingEvent warning = event.as(AccessStoppedWorkingEvent.class);
             notificationCreator.accounts(
                     organisation,
                     accountService.administrators(organisation),
@@ -138,7 +138,7 @@ class SecurityEventListener implements DomainEventListener {
     private void warnOfUnconfirmed(OrganisationId organisation) {
         for (UnconfirmedAccessFinder.Lapse lapse : unconfirmedAccessFinder.of(organisation)) {
             databases.inTransaction(organisation, () -> {
-                eventPublisher.publish(new AccessWarningEvent(
+                eventPublisher.publish(new AccessStoppedWorkingEvent(
                         lapse.notification(), "", lapse.page(), lapse.grantor().toString()));
                 return true;
             });

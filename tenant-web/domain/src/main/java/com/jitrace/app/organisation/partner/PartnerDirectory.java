@@ -16,19 +16,19 @@ import java.util.stream.Stream;
 
 /** A brand's partners at one moment, arranged so that finding one costs the same among ten and among ten thousand. Threads may share it. */
 public final class PartnerDirectory {
-    private record Searchable(PartnerEntry entry, String text) {}
+    private record Searchable(PartnerDirectoryEntry entry, String text) {}
 
-    private final List<PartnerEntry> all;
-    private final Map<String, PartnerEntry> byParty;
-    private final Map<String, List<PartnerEntry>> byParent;
-    private final Map<String, List<PartnerEntry>> byName;
-    private final Map<String, PartnerEntry> byNumber = new HashMap<>();
+    private final List<PartnerDirectoryEntry> all;
+    private final Map<String, PartnerDirectoryEntry> byParty;
+    private final Map<String, List<PartnerDirectoryEntry>> byParent;
+    private final Map<String, List<PartnerDirectoryEntry>> byName;
+    private final Map<String, PartnerDirectoryEntry> byNumber = new HashMap<>();
     private final List<Searchable> searchable;
 
-    public PartnerDirectory(List<PartnerEntry> entries) {
-        all = sorted(entries, PartnerEntry::name);
-        byParty = all.stream().collect(Collectors.toMap(PartnerEntry::party, entry -> entry));
-        byParent = all.stream().collect(Collectors.groupingBy(PartnerEntry::parent));
+    public PartnerDirectory(List<PartnerDirectoryEntry> entries) {
+        all = sorted(entries, PartnerDirectoryEntry::name);
+        byParty = all.stream().collect(Collectors.toMap(PartnerDirectoryEntry::party, entry -> entry));
+        byParent = all.stream().collect(Collectors.groupingBy(PartnerDirectoryEntry::parent));
         byName = all.stream().collect(Collectors.groupingBy(entry -> nameKey(entry.name())));
         all.stream()
                 .filter(entry -> !entry.details().number().isEmpty())
@@ -59,7 +59,7 @@ public final class PartnerDirectory {
         return SpellingNormaliser.plain(number).toUpperCase(Locale.ROOT);
     }
 
-    private static String text(PartnerEntry entry) {
+    private static String text(PartnerDirectoryEntry entry) {
         PartnerDetails details = entry.details();
         return Stream.of(
                         entry.name(),
@@ -73,25 +73,25 @@ public final class PartnerDirectory {
     }
 
     /** By name. */
-    public List<PartnerEntry> all() {
+    public List<PartnerDirectoryEntry> all() {
         return all;
     }
 
-    public Optional<PartnerEntry> find(String party) {
+    public Optional<PartnerDirectoryEntry> find(String party) {
         return Optional.ofNullable(byParty.get(party));
     }
 
-    public Optional<PartnerEntry> numbered(String number) {
+    public Optional<PartnerDirectoryEntry> numbered(String number) {
         return Optional.ofNullable(byNumber.get(numberKey(number)));
     }
 
     /** Partners with numbers can share a name. */
-    public List<PartnerEntry> named(String name) {
+    public List<PartnerDirectoryEntry> named(String name) {
         return byName.getOrDefault(nameKey(name), List.of());
     }
 
     /** Those whose party, number or whole name this is. */
-    public List<PartnerEntry> called(String text) {
+    public List<PartnerDirectoryEntry> called(String text) {
         return Stream.of(find(text).stream(), numbered(text).stream(), named(text).stream())
                 .flatMap(some -> some)
                 .distinct()
@@ -99,7 +99,7 @@ public final class PartnerDirectory {
     }
 
     /** Those that are {@linkplain #called called} so, then those with each of the words in their name or details. */
-    public Stream<PartnerEntry> search(String text) {
+    public Stream<PartnerDirectoryEntry> search(String text) {
         if (text.isBlank()) {
             return all.stream();
         }
@@ -109,8 +109,8 @@ public final class PartnerDirectory {
         List<String> words = Stream.of(SpellingNormaliser.plain(text).split("\\s+"))
                 .map(PartnerDirectory::nameKey)
                 .toList();
-        List<PartnerEntry> exact = called(text);
-        Set<PartnerEntry> first = Set.copyOf(exact);
+        List<PartnerDirectoryEntry> exact = called(text);
+        Set<PartnerDirectoryEntry> first = Set.copyOf(exact);
         return Stream.concat(
                 exact.stream(),
                 searchable.stream()
@@ -120,9 +120,9 @@ public final class PartnerDirectory {
     }
 
     /** All below a party, each followed by its own partners; "" stands for the brand. */
-    public List<PartnerEntry> below(String party) {
-        List<PartnerEntry> found = new ArrayList<>();
-        for (PartnerEntry entry : byParent.getOrDefault(party, List.of())) {
+    public List<PartnerDirectoryEntry> below(String party) {
+        List<PartnerDirectoryEntry> found = new ArrayList<>();
+        for (PartnerDirectoryEntry entry : byParent.getOrDefault(party, List.of())) {
             found.add(entry);
             found.addAll(below(entry.party()));
         }
@@ -139,13 +139,13 @@ public final class PartnerDirectory {
     }
 
     /** 1 for a partner whose parent is not in this directory. */
-    public int level(PartnerEntry entry) {
+    public int level(PartnerDirectoryEntry entry) {
         return find(entry.parent()).map(this::level).orElse(0) + 1;
     }
 
     /** What a partner may know of the directory: those below it, without the brand's details. */
     public PartnerDirectory partOf(String party) {
         return new PartnerDirectory(
-                below(party).stream().map(PartnerEntry::withoutDetails).toList());
+                below(party).stream().map(PartnerDirectoryEntry::withoutDetails).toList());
     }
 }

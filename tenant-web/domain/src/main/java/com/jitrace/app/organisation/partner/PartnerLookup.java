@@ -62,7 +62,7 @@ public class PartnerLookup {
     }
 
     /** By name. */
-    public List<PartnerEntry> all(OrganisationId brand) {
+    public List<PartnerDirectoryEntry> all(OrganisationId brand) {
         return directory(brand).all();
     }
 
@@ -107,11 +107,11 @@ public class PartnerLookup {
                 .filter(party -> !party.tenant().equals(self))
                 .flatMap(party -> receivers(self, party.tenant()).stream())
                 .distinct()
-                .map(one -> new PartnerEntry(one.party(), one.name(), "", PartnerDetails.NONE))
+                .map(one -> new PartnerDirectoryEntry(one.party(), one.name(), "", PartnerDetails.NONE))
                 .toList());
         return lasting(
                 Stream.concat(own.search(text), others.search(text))
-                        .map(PartnerEntry::asAddressee)
+                        .map(PartnerDirectoryEntry::asAddressee)
                         .iterator(),
                 countMax);
     }
@@ -138,7 +138,7 @@ public class PartnerLookup {
             PartnerDirectory own = directory(self);
             // the brands for which it works may take its goods as parts
             return Stream.concat(
-                            own.all().stream().map(PartnerEntry::asAddressee),
+                            own.all().stream().map(PartnerDirectoryEntry::asAddressee),
                             partnershipService.lasting(self).stream()
                                     .map(Party::tenant)
                                     .filter(other -> !other.equals(self))
@@ -196,12 +196,12 @@ public class PartnerLookup {
 
     /** @param parent the party of the partner that admitted it, or "" */
     public void add(OrganisationId brand, String partyId, String name, String parent, long now) {
-        addMissing(brand, List.of(new PartnerEntry(partyId, name, parent, PartnerDetails.NONE)), now);
+        addMissing(brand, List.of(new PartnerDirectoryEntry(partyId, name, parent, PartnerDetails.NONE)), now);
         organisationDirectory.partyById(partyId).ifPresent(partnershipService::begin);
     }
 
     /** For partners without organisations; repeatable. */
-    public void addMissing(OrganisationId brand, List<PartnerEntry> entries, long now) {
+    public void addMissing(OrganisationId brand, List<PartnerDirectoryEntry> entries, long now) {
         databases.inTransaction(brand, () -> {
             repository.addMissing(entries, now);
             return true;

@@ -23,8 +23,8 @@ public class PartnerRepository {
             String phone,
             String address,
             String salesperson) {
-        PartnerEntry entry() {
-            return new PartnerEntry(
+        PartnerDirectoryEntry entry() {
+            return new PartnerDirectoryEntry(
                     partyId, name, parent, new PartnerDetails(number, contact, phone, address, salesperson));
         }
     }
@@ -64,12 +64,12 @@ public class PartnerRepository {
     }
 
     /** A partner that is there stays as it is. */
-    public void addMissing(List<PartnerEntry> entries, long now) {
+    public void addMissing(List<PartnerDirectoryEntry> entries, long now) {
         insert(entries, now, "party_id = party_id");
     }
 
     /** Adds partners, or replaces their names and details. */
-    public void store(List<PartnerEntry> entries, long now) {
+    public void store(List<PartnerDirectoryEntry> entries, long now) {
         insert(
                 entries,
                 now,
@@ -77,7 +77,7 @@ public class PartnerRepository {
                         + " address = VALUES(address), salesperson = VALUES(salesperson)");
     }
 
-    private void insert(List<PartnerEntry> entries, long now, String ifThere) {
+    private void insert(List<PartnerDirectoryEntry> entries, long now, String ifThere) {
         Sql.insert(
                 session,
                 "INSERT INTO partner (party_id, name, parent, number, contact, phone, address, salesperson, created_at)",

@@ -132,18 +132,18 @@ public class PartnershipRepository {
     }
 
     public void deleteVisiblePartners(String partyId) {
-        session.createMutationQuery("delete from VisiblePartner v where v.id.partyId = :party")
+        session.createMutationQuery("delete from PartnerVisibilityGrant v where v.id.partyId = :party")
                 .setParameter("party", partyId)
                 .executeUpdate();
     }
 
-    public void insert(VisiblePartner visiblePartner) {
+    public void insert(PartnerVisibilityGrant visiblePartner) {
         session.persist(visiblePartner);
     }
 
     public List<VisibleName> visiblePartnerNames() {
         return session.createQuery(
-                        "select p.name, o.name from VisiblePartner v, Partner p, Partner o where p.partyId = v.id.partyId"
+                        "select p.name, o.name from PartnerVisibilityGrant v, Partner p, Partner o where p.partyId = v.id.partyId"
                                 + " and o.partyId = v.id.seesPartyId order by p.name, o.name",
                         VisibleName.class)
                 .list();

@@ -9,8 +9,8 @@ import com.jitrace.app.organisation.tenancy.IdGenerator;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.organisation.tenancy.PartyFilter;
 import com.jitrace.app.organisation.tenancy.PartyScope;
+import com.jitrace.app.organisation.tenancy.PartyScopeFilter;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 
 /** Says for which brands an organisation works now. A party alone gives no access, because it stays for the history. Call it outside transactions. */
 @ApplicationScoped
-public class PartnershipService implements PartyFilter {
+public class PartnershipService implements PartyScopeFilter {
     private static final QueryCache.Query<Map<String, PartnershipRepository.StoredState>> STATES =
             new QueryCache.Query<>("partnership");
 

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.FederatedAccountService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
-import com.jitrace.app.organisation.grantor.GrantorQueries;
+import com.jitrace.app.organisation.grantor.AccessGrantorValidityQueries;
 import com.jitrace.app.organisation.grantor.LongLivedAccessKind;
 import com.jitrace.app.organisation.key.SecretSealer;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -33,7 +33,7 @@ class IdentityProviderStore implements LongLivedAccessKind {
     private final SecretSealer secretSealer;
     private final FederatedAccountService federatedAccountService;
     private final Clock clock;
-    private final GrantorQueries grantorQueries;
+    private final AccessGrantorValidityQueries accessGrantorValidityQueries;
     private final IdentityProviderRepository identityProviderRepository;
 
     @Inject
@@ -42,13 +42,13 @@ class IdentityProviderStore implements LongLivedAccessKind {
             SecretSealer secretSealer,
             FederatedAccountService federatedAccountService,
             Clock clock,
-            GrantorQueries grantorQueries,
+            AccessGrantorValidityQueries accessGrantorValidityQueries,
             IdentityProviderRepository identityProviderRepository) {
         this.databases = databases;
         this.secretSealer = secretSealer;
         this.federatedAccountService = federatedAccountService;
         this.clock = clock;
-        this.grantorQueries = grantorQueries;
+        this.accessGrantorValidityQueries = accessGrantorValidityQueries;
         this.identityProviderRepository = identityProviderRepository;
     }
 
@@ -70,7 +70,7 @@ class IdentityProviderStore implements LongLivedAccessKind {
     }
 
     boolean isConfirmed(Setup setup) {
-        return grantorQueries.holds(setup.grantor());
+        return accessGrantorValidityQueries.holds(setup.grantor());
     }
 
     @Override
@@ -97,7 +97,7 @@ class IdentityProviderStore implements LongLivedAccessKind {
     /** Also signs out all who came in by the settings before. */
     void replace(SignedInUser admin, Optional<IdentityProvider> next) {
         String id = admin.organisationId();
-        AccessGrantor grantor = grantorQueries.required(admin);
+        AccessGrantor grantor = accessGrantorValidityQueries.required(admin);
         databases.inControlTransaction(() -> {
             identityProviderRepository.delete(id);
             next.ifPresent(provider -> identityProviderRepository.insert(

@@ -49,11 +49,11 @@ final class OpenIdClient {
     private static final Set<JWSAlgorithm> SIGNATURES =
             Set.of(JWSAlgorithm.RS256, JWSAlgorithm.PS256, JWSAlgorithm.ES256);
 
-    private final IdentityProviderCalls calls;
+    private final IdentityProviderClient calls;
     private final IdentityProvider provider;
     private final OIDCProviderMetadata metadata;
 
-    OpenIdClient(IdentityProviderCalls calls, IdentityProvider provider) throws IdentityProviderException {
+    OpenIdClient(IdentityProviderClient calls, IdentityProvider provider) throws IdentityProviderException {
         this.calls = calls;
         this.provider = provider;
         try {
@@ -153,7 +153,7 @@ final class OpenIdClient {
     private FederatedAccountService.Person person(OIDCTokens tokens, @Nullable Nonce nonce)
             throws IdentityProviderException {
         try {
-            PersonClaims claims = new PersonClaims(
+            IdentityProviderUserClaims claims = new IdentityProviderUserClaims(
                     provider, tokens.getIDToken() == null ? Map.of() : checked(tokens.getIDToken(), nonce));
             if (claims.groups().isPresent()
                     || claims.hasTooManyGroups()

@@ -27,7 +27,7 @@ class OpenIdClientFactory {
 
     private final Semaphore signIns = new Semaphore(SERVER_CALLS_MAX);
     private final Semaphore renewals = new Semaphore(SERVER_CALLS_MAX);
-    private final Cache<Use, IdentityProviderCalls> calls =
+    private final Cache<Use, IdentityProviderClient> calls =
             Caffeine.newBuilder().expireAfterAccess(UNUSED_KEPT).build();
     private final AllowedIdentityProviders settings;
     private final Clock clock;
@@ -43,7 +43,7 @@ class OpenIdClientFactory {
         return new OpenIdClient(
                 calls.get(
                         new Use(organisation, purpose),
-                        use -> new IdentityProviderCalls(
+                        use -> new IdentityProviderClient(
                                 settings, purpose == Purpose.SIGN_IN ? signIns : renewals, clock)),
                 provider);
     }
@@ -52,7 +52,7 @@ class OpenIdClientFactory {
     void check(OrganisationId organisation, IdentityProvider provider) throws IdentityProviderException {
         for (Purpose purpose : Purpose.values()) {
             Optional.ofNullable(calls.getIfPresent(new Use(organisation, purpose)))
-                    .ifPresent(IdentityProviderCalls::forgetDocuments);
+                    .ifPresent(IdentityProviderClient::forgetDocuments);
         }
         of(organisation, Purpose.SIGN_IN, provider);
     }

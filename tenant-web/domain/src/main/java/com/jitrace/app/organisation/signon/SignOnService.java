@@ -31,7 +31,7 @@ public class SignOnService {
     private final OpenIdClientFactory openIdClientFactory;
     private final IdentityProviderStore identityProviderStore;
     private final FederatedAccountService federatedAccountService;
-    private final SignOnLog log;
+    private final SingleSignOnLog singleSignOnLog;
     private final Clock clock;
 
     @Inject
@@ -39,12 +39,12 @@ public class SignOnService {
             OpenIdClientFactory openIdClientFactory,
             IdentityProviderStore identityProviderStore,
             FederatedAccountService federatedAccountService,
-            SignOnLog log,
+            SingleSignOnLog singleSignOnLog,
             Clock clock) {
         this.openIdClientFactory = openIdClientFactory;
         this.identityProviderStore = identityProviderStore;
         this.federatedAccountService = federatedAccountService;
-        this.log = log;
+        this.singleSignOnLog = singleSignOnLog;
         this.clock = clock;
     }
 
@@ -80,10 +80,10 @@ public class SignOnService {
                     openIdClientFactory
                             .of(organisation, OpenIdClientFactory.Purpose.SIGN_IN, setup.provider())
                             .redeem(code, back, attempt));
-            log.signedIn(who, setup.provider());
+            singleSignOnLog.signedIn(who, setup.provider());
             return who;
         } catch (IdentityProviderException fault) {
-            log.failed(organisation, fault);
+            singleSignOnLog.failed(organisation, fault);
             throw fault;
         }
     }
@@ -125,7 +125,7 @@ public class SignOnService {
             LOG.log(Level.INFO, "the sign-on provider of organisation {0} did not renew a session: {1}", new Object[] {
                 who.organisationId(), fault.getMessage()
             });
-            log.failed(who.organisation(), fault);
+            singleSignOnLog.failed(who.organisation(), fault);
             if (fault.reason() == Reason.SILENT || fault.reason() == Reason.CLIENT) {
                 return isRecent(standing);
             }

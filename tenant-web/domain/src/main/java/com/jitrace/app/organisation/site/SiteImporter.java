@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.importing.Importer;
-import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.ImportTableLimits;
@@ -34,17 +34,17 @@ public class SiteImporter implements Importer {
     private static final Predicate<String> OF_BRAND = ImportField.titled("sites.by-brand");
 
     private static final List<ImportField> FIELDS = List.of(
-            ImportField.of("name", ColumnHeader.NAME, ColumnHeader.SITE)
+            ImportField.of("name", ColumnHeaderDictionary.NAME, ColumnHeaderDictionary.SITE)
                     .exportedAs("sites.site")
                     .required(),
-            ImportField.of("kind", ColumnHeader.TYPE),
-            ImportField.of("country", ColumnHeader.COUNTRY),
-            ImportField.of("region", ColumnHeader.REGION),
-            ImportField.of("city", ColumnHeader.CITY),
-            ImportField.of("address", ColumnHeader.ADDRESS).firstWith(cell -> !cell.isEmpty()),
-            ImportField.of("gln", ColumnHeader.GLN),
-            ImportField.of("link", ColumnHeader.LINK, ColumnHeader.WEBSITE),
-            ImportField.of("partner", ColumnHeader.PARTNER, ColumnHeader.DISTRIBUTOR),
+            ImportField.of("kind", ColumnHeaderDictionary.TYPE),
+            ImportField.of("country", ColumnHeaderDictionary.COUNTRY),
+            ImportField.of("region", ColumnHeaderDictionary.REGION),
+            ImportField.of("city", ColumnHeaderDictionary.CITY),
+            ImportField.of("address", ColumnHeaderDictionary.ADDRESS).firstWith(cell -> !cell.isEmpty()),
+            ImportField.of("gln", ColumnHeaderDictionary.GLN),
+            ImportField.of("link", ColumnHeaderDictionary.LINK, ColumnHeaderDictionary.WEBSITE),
+            ImportField.of("partner", ColumnHeaderDictionary.PARTNER, ColumnHeaderDictionary.DISTRIBUTOR),
             ImportField.of(STATE));
 
     private final SiteService siteService;
@@ -83,7 +83,7 @@ public class SiteImporter implements Importer {
     public Writer check(ImportFileCheck check) {
         List<FieldRow> rows =
                 check.wholeRows().stream().filter(row -> !skips(check, row)).toList();
-        SiteChanges draft = siteService.draft();
+        SiteChangePlanner draft = siteService.draft();
         for (FieldRow row : rows) {
             draft.addRow(row.line(), form(row))
                     .ifPresent(change -> check.row(row.line(), change.before().isEmpty(), describe(change, draft)));
@@ -116,7 +116,7 @@ public class SiteImporter implements Importer {
                 row.text("country"));
     }
 
-    private static ImportRowChange describe(SiteChanges.SiteChange change, SiteChanges draft) {
+    private static ImportRowChange describe(SiteChangePlanner.SiteChange change, SiteChangePlanner draft) {
         Optional<Site> before = change.before();
         Site after = change.after();
         ImportRowChange described = ImportRowChange.of(after.name())
@@ -138,7 +138,7 @@ public class SiteImporter implements Importer {
         return BilingualText.by(language -> Regions.name(site.region(), language));
     }
 
-    private static Map<String, String> texts(Site site, SiteChanges draft) {
+    private static Map<String, String> texts(Site site, SiteChangePlanner draft) {
         return Map.of(
                 "name",
                 site.name(),

@@ -1,8 +1,8 @@
 package com.jitrace.app.organisation.site;
 
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.feature.FeatureUsageProbe;
+import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -122,8 +122,8 @@ public class SiteQueries {
     }
 
     @Produces
-    static FeatureUse useOfSite() {
-        return new FeatureUse(Feature.SITES, "SELECT 1 FROM site");
+    static FeatureUsageProbe useOfSite() {
+        return new FeatureUsageProbe(OptionalBrandFeature.SITES, "SELECT 1 FROM site");
     }
 
     /** The time zone of the organisation whose database is open. */

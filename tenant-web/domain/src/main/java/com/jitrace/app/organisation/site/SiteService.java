@@ -61,21 +61,21 @@ public class SiteService {
     }
 
     /** For trying changes without storing them. */
-    SiteChanges draft() {
+    SiteChangePlanner draft() {
         PartnerDirectory known = partnerLookup.directory(unitOfWork.user().organisation());
         return unitOfWork.inTransaction(() -> draft(known));
     }
 
-    private SiteChanges draft(PartnerDirectory known) {
-        return new SiteChanges(siteRepository.editable(), known, unitOfWork::newId);
+    private SiteChangePlanner draft(PartnerDirectory known) {
+        return new SiteChangePlanner(siteRepository.editable(), known, unitOfWork::newId);
     }
 
-    SaveResult change(Consumer<SiteChanges> forms, ImportRun run) {
+    SaveResult change(Consumer<SiteChangePlanner> forms, ImportRun run) {
         PartnerDirectory known = partnerLookup.directory(unitOfWork.user().organisation());
         return unitOfWork.inTransaction(() -> run.whole(() -> {
             // two uploads of one file take turns, so that the second finds the sites of the first
             timeZoneSettingRepository.lock();
-            SiteChanges changes = draft(known);
+            SiteChangePlanner changes = draft(known);
             forms.accept(changes);
             SaveResult outcome = changes.outcome();
             if (outcome instanceof SaveResult.Stored && !changes.changed().isEmpty()) {

@@ -68,7 +68,7 @@ class DatabaseCreator {
             createTables(placement);
             if (server != DatabaseServers.FIRST) {
                 // the administrator's login works there; this shows that the pool does, too
-                databases.unopened(organisation, placement, BackupCommitGate::share);
+                databases.unopened(organisation, placement, BackupCommitLock::share);
             }
         } catch (RuntimeException e) {
             try {

@@ -25,7 +25,7 @@ class DatabaseOpener {
 
     private final Databases databases;
     private final DatabaseProvisioner databaseProvisioner;
-    private final OrganisationActivity activity;
+    private final UnfinishedWorkTracker unfinishedWorkTracker;
     private final DatabasePlacements databasePlacements;
     private final Map<OrganisationId, DatabasePlacement> opened = new ConcurrentHashMap<>();
     private final Map<OrganisationId, ReentrantLock> migrating = new ConcurrentHashMap<>();
@@ -36,11 +36,11 @@ class DatabaseOpener {
     DatabaseOpener(
             Databases databases,
             DatabaseProvisioner databaseProvisioner,
-            OrganisationActivity activity,
+            UnfinishedWorkTracker unfinishedWorkTracker,
             DatabasePlacements databasePlacements) {
         this.databases = databases;
         this.databaseProvisioner = databaseProvisioner;
-        this.activity = activity;
+        this.unfinishedWorkTracker = unfinishedWorkTracker;
         this.databasePlacements = databasePlacements;
     }
 
@@ -89,7 +89,7 @@ class DatabaseOpener {
     /** A server that takes no changes, as with a full disk, shall still give verdicts. */
     private void noteUse(OrganisationId organisation) {
         try {
-            activity.noteUse(organisation);
+            unfinishedWorkTracker.noteUse(organisation);
         } catch (GenericJDBCException e) {
             LOG.log(Level.WARNING, "could not mark organisation {0} as in use: {1}", new Object[] {
                 organisation, e.getSQLException()

@@ -60,9 +60,9 @@ public class DatabaseProvisioner {
     /** Until the connection is closed, no move takes the tables away. Throws if one has done so, because they must not be created again. */
     static void lockAgainstMoves(Connection connection) throws SQLException {
         String lock = "SELECT GET_LOCK(DATABASE(), " + LOCK_WAIT_SECONDS_MAX + ")";
-        if (!DatabaseScript.column(connection, lock, 1).contains("1")) {
+        if (!SchemaCloneScript.column(connection, lock, 1).contains("1")) {
             throw new NoConnectionException("another process is changing its tables");
-        } else if (DatabaseScript.column(connection, "SHOW TABLES", 1).isEmpty()) {
+        } else if (SchemaCloneScript.column(connection, "SHOW TABLES", 1).isEmpty()) {
             throw new NoConnectionException("it has no tables on this server");
         }
     }
@@ -89,9 +89,9 @@ public class DatabaseProvisioner {
         }
         try (Connection connection = connect(placement)) {
             if (script.isEmpty()) {
-                return DatabaseScript.of(connection);
+                return SchemaCloneScript.of(connection);
             }
-            DatabaseScript.run(connection, script);
+            SchemaCloneScript.run(connection, script);
             return script;
         } catch (SQLException e) {
             throw new IllegalStateException(
@@ -172,8 +172,8 @@ public class DatabaseProvisioner {
 
     private void refuseTooNewTables() {
         try (Connection control = connect(DatabasePlacement.CONTROL)) {
-            int needed =
-                    Integer.parseInt(DatabaseScript.column(control, "SELECT oldest_program FROM organisation_schema", 1)
+            int needed = Integer.parseInt(
+                    SchemaCloneScript.column(control, "SELECT oldest_program FROM organisation_schema", 1)
                             .getFirst());
             if (needed > newest("control")) {
                 throw new StartRefusedException(

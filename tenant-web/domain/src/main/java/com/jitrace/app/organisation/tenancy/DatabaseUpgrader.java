@@ -51,7 +51,7 @@ public class DatabaseUpgrader {
                             newest.readModel(),
                             clock.millis())
                     .execute(session);
-            OrganisationActivity.markAll(session);
+            UnfinishedWorkTracker.markAll(session);
             return true;
         });
     }

@@ -61,7 +61,7 @@ public class EmptyReadModelPool {
             this.organisation = organisation;
             this.placement = placement;
             this.administrator = administrator;
-            tables = DatabaseScript.column(administrator.getConnection(), "SHOW TABLES LIKE 'rm\\_%'", 1).stream()
+            tables = SchemaCloneScript.column(administrator.getConnection(), "SHOW TABLES LIKE 'rm\\_%'", 1).stream()
                     .filter(table -> !table.equals("rm_schema_history"))
                     .toList();
         }

@@ -29,7 +29,7 @@ public class OrganisationDirectory {
 
     private final Databases databases;
     private final DatabaseCreator databaseCreator;
-    private final PartyFilter filter;
+    private final PartyScopeFilter filter;
     private final Clock clock;
     private final RandomGenerator random;
 
@@ -50,7 +50,7 @@ public class OrganisationDirectory {
     OrganisationDirectory(
             Databases databases,
             DatabaseCreator databaseCreator,
-            PartyFilter filter,
+            PartyScopeFilter filter,
             Clock clock,
             RandomGenerator random) {
         this.filter = filter;

@@ -23,7 +23,7 @@ import org.hibernate.Session;
 
 /**
  * Caches the results of queries that many requests repeat. A change that this web node commits to one of a query's tables shows at once, a change by
- * another web node within {@link #AGE_MAX}. If {@link TableVersions} lists all its tables, a result is kept until one changes; otherwise for that time.
+ * another web node within {@link #AGE_MAX}. If {@link TableChangeCounters} lists all its tables, a result is kept until one changes; otherwise for that time.
  */
 @ApplicationScoped
 public class QueryCache {
@@ -112,7 +112,7 @@ public class QueryCache {
     private final Session session;
     private final Cache<Key, Result> results;
     private final Map<String, Database> databases = new ConcurrentHashMap<>();
-    private final TableVersions versions = new TableVersions();
+    private final TableChangeCounters versions = new TableChangeCounters();
 
     @Inject
     QueryCache(Clock clock, Session session) {
@@ -170,7 +170,7 @@ public class QueryCache {
     }
 
     private Round beginRound(Database database) {
-        Round round = new Round(database.rounds.incrementAndGet(), clock.millis(), TableVersions.read(session));
+        Round round = new Round(database.rounds.incrementAndGet(), clock.millis(), TableChangeCounters.read(session));
         database.round = round;
         return round;
     }

@@ -156,12 +156,12 @@ public final class Sql {
      * Components are texts, numbers, booleans, bytes, enums or an {@link OrganisationId}, and an {@link Optional} of one where NULL can occur.
      */
     public <R extends Record> List<R> list(Session session, Class<R> type) {
-        return list(session, new RecordRowReader<>(type));
+        return list(session, new SqlRowToRecordMapper<>(type));
     }
 
     /** The first row as a record, like {@link #list(Session, Class)}. */
     public <R extends Record> Optional<R> first(Session session, Class<R> type) {
-        return first(session, new RecordRowReader<>(type));
+        return first(session, new SqlRowToRecordMapper<>(type));
     }
 
     /** The first row of a query that returns few. */

@@ -22,7 +22,7 @@
  *   <li>On the chain, an organisation has a separate random party id for each brand that it works for, so its id does
  *       not link its work for different brands.
  *   <li>Some data stays off the chain but must reach another organisation. Before submitting a statement, the sender
- *       copies that data to the other database ({@code PreSubmitDelivery}). The brand gets the city and day of a
+ *       copies that data to the other database ({@code PreSubmitDataTransfer}). The brand gets the city and day of a
  *       partner's sale, which open its commitment. The recipient of a shipment gets the labels of its units and the
  *       records of its parts. If that database fails, the batch is parked.
  * </ul>

@@ -6,8 +6,8 @@ import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.background.WorkTurn;
 import com.jitrace.app.organisation.tenancy.DatabaseUpgrader;
-import com.jitrace.app.organisation.tenancy.OrganisationActivity;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.UnfinishedWorkTracker;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -20,23 +20,23 @@ import java.util.concurrent.ConcurrentHashMap;
 @ApplicationScoped
 public class DueOrganisationWorker implements BackgroundWork {
     /** Those that were woken and have not been looked at yet. */
-    private final Map<OrganisationId, OrganisationActivity.Mark> woken = new ConcurrentHashMap<>();
+    private final Map<OrganisationId, UnfinishedWorkTracker.Mark> woken = new ConcurrentHashMap<>();
 
     private volatile boolean resumed;
 
-    private final OrganisationActivity activity;
+    private final UnfinishedWorkTracker unfinishedWorkTracker;
     private final ControlDatabaseSweeper controlDatabaseSweeper;
     private final WorkRunner runner;
     private final DatabaseUpgrader databaseUpgrader;
 
     @Inject
     DueOrganisationWorker(
-            OrganisationActivity activity,
+            UnfinishedWorkTracker unfinishedWorkTracker,
             ControlDatabaseSweeper controlDatabaseSweeper,
             WorkRunner runner,
             DatabaseUpgrader databaseUpgrader) {
         this.databaseUpgrader = databaseUpgrader;
-        this.activity = activity;
+        this.unfinishedWorkTracker = unfinishedWorkTracker;
         this.controlDatabaseSweeper = controlDatabaseSweeper;
         this.runner = runner;
     }
@@ -49,7 +49,7 @@ public class DueOrganisationWorker implements BackgroundWork {
     @Override
     public NextWorkTurn takeTurn(WorkTurn turn) {
         if (!resumed) {
-            activity.resumeAfterStart();
+            unfinishedWorkTracker.resumeAfterStart();
             resumed = true;
         }
         databaseUpgrader.announceIfOlder();
@@ -60,19 +60,19 @@ public class DueOrganisationWorker implements BackgroundWork {
 
     /** Returns those that it woke. It passes over those that still wait, so that one brand's many partners do not hide the others. */
     public List<OrganisationId> wakeSome() {
-        List<OrganisationActivity.Mark> due = activity.due(Set.copyOf(woken.keySet()));
-        for (OrganisationActivity.Mark mark : due) {
+        List<UnfinishedWorkTracker.Mark> due = unfinishedWorkTracker.due(Set.copyOf(woken.keySet()));
+        for (UnfinishedWorkTracker.Mark mark : due) {
             woken.put(mark.organisation(), mark);
             runner.wake(WorkKind.CHORES, mark.organisation());
         }
-        return due.stream().map(OrganisationActivity.Mark::organisation).toList();
+        return due.stream().map(UnfinishedWorkTracker.Mark::organisation).toList();
     }
 
-    Optional<OrganisationActivity.Mark> markOf(OrganisationId organisation) {
+    Optional<UnfinishedWorkTracker.Mark> markOf(OrganisationId organisation) {
         return Optional.ofNullable(woken.get(organisation));
     }
 
-    void looked(OrganisationActivity.Mark mark) {
+    void looked(UnfinishedWorkTracker.Mark mark) {
         woken.remove(mark.organisation());
         if (woken.isEmpty()) {
             runner.wake(kind(), WorkRunner.INSTALLATION);

@@ -5,8 +5,8 @@ import com.jitrace.app.organisation.background.NextWorkTurn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkTurn;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationActivity;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.UnfinishedWorkTracker;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
@@ -20,7 +20,7 @@ import java.util.List;
 class ScheduledTaskWorker implements BackgroundWork {
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMinutes(1);
 
-    private final OrganisationActivity activity;
+    private final UnfinishedWorkTracker unfinishedWorkTracker;
     private final Databases databases;
     private final List<ScheduledTask> chores;
     private final DueOrganisationWorker dueOrganisationWorker;
@@ -28,12 +28,12 @@ class ScheduledTaskWorker implements BackgroundWork {
 
     @Inject
     ScheduledTaskWorker(
-            OrganisationActivity activity,
+            UnfinishedWorkTracker unfinishedWorkTracker,
             Databases databases,
             @Any Instance<ScheduledTask> chores,
             DueOrganisationWorker dueOrganisationWorker,
             Clock clock) {
-        this.activity = activity;
+        this.unfinishedWorkTracker = unfinishedWorkTracker;
         this.databases = databases;
         this.chores = chores.stream().toList();
         this.dueOrganisationWorker = dueOrganisationWorker;
@@ -49,13 +49,13 @@ class ScheduledTaskWorker implements BackgroundWork {
     public NextWorkTurn takeTurn(WorkTurn turn) {
         dueOrganisationWorker.markOf(turn.organisation()).ifPresent(mark -> {
             long now = clock.millis();
-            activity.looked(mark, now, databases.withoutCountingAsUse(() -> tryToLook(turn, mark, now)));
+            unfinishedWorkTracker.looked(mark, now, databases.withoutCountingAsUse(() -> tryToLook(turn, mark, now)));
             dueOrganisationWorker.looked(mark);
         });
         return NextWorkTurn.WHEN_WOKEN;
     }
 
-    private long tryToLook(WorkTurn turn, OrganisationActivity.Mark mark, long now) {
+    private long tryToLook(WorkTurn turn, UnfinishedWorkTracker.Mark mark, long now) {
         try {
             return look(turn, new ScheduledTask.Look(now, mark.isInUse(now)));
         } catch (RuntimeException e) {
@@ -78,7 +78,7 @@ class ScheduledTaskWorker implements BackgroundWork {
             }
         }
         long next = times.stream().reduce(ScheduledTask.NEVER, Math::min);
-        return next > look.now() ? next : clock.millis() + OrganisationActivity.LOOK_EACH.toMillis();
+        return next > look.now() ? next : clock.millis() + UnfinishedWorkTracker.LOOK_EACH.toMillis();
     }
 
     private static void tryToRun(ScheduledTask chore, WorkTurn turn) {

@@ -20,7 +20,7 @@ import java.util.Optional;
 public record PassportAuthor(
         PassportVersionCommitter.Publisher publisher,
         List<DeclaredPassport> types,
-        Optional<PassportPermit> permit,
+        Optional<PassportWritePermit> permit,
         List<CertifiedAuthorisation> authorisations) {
     public OrganisationId brand() {
         return publisher.brand();

@@ -23,11 +23,11 @@ public class PassportPermitRepository implements RestoredLinkOwner {
         Sql.of("DELETE FROM passport_permit").execute(session);
     }
 
-    private List<PassportPermit> where(Sql condition) {
+    private List<PassportWritePermit> where(Sql condition) {
         return Sql.of("SELECT party, pack, field_ids, models_and_lots FROM passport_permit WHERE ?", condition)
                 .list(
                         session,
-                        row -> new PassportPermit(
+                        row -> new PassportWritePermit(
                                 row.getString("party"),
                                 row.getString("pack"),
                                 List.of(row.getString("field_ids").split(" ", -1)),
@@ -42,15 +42,15 @@ public class PassportPermitRepository implements RestoredLinkOwner {
         delete(Sql.of("party = ?", party));
     }
 
-    List<PassportPermit> ofParty(String partyId) {
+    List<PassportWritePermit> ofParty(String partyId) {
         return where(Sql.of("party = ?", partyId));
     }
 
-    List<PassportPermit> all() {
+    List<PassportWritePermit> all() {
         return where(Sql.of("TRUE"));
     }
 
-    void insert(PassportPermit permit, List<String> fields) {
+    void insert(PassportWritePermit permit, List<String> fields) {
         Sql.of(
                         "INSERT INTO passport_permit (party, pack, field_ids, models_and_lots) VALUES (?)",
                         List.of(permit.party(), permit.pack(), String.join(" ", fields), permit.modelsAndLots()))

@@ -1,8 +1,8 @@
 package com.jitrace.app.passport.format;
 
 import com.jitrace.app.extension.DeclaredPassport;
-import com.jitrace.app.extension.DeclaredPassportCache;
 import com.jitrace.app.extension.PackCaller;
+import com.jitrace.app.extension.PackPassportDefinitionCache;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.passport.version.Passport;
@@ -27,13 +27,13 @@ import java.util.Optional;
 /** Writes a passport in the further JSON forms of its pack. The pack gets only what the passport's reader may see. */
 @ApplicationScoped
 public class PassportFormatWriter {
-    private final DeclaredPassportCache declaredPassportCache;
+    private final PackPassportDefinitionCache packPassportDefinitionCache;
     private final PackCaller packCaller;
     private final BaseUrl base;
 
     @Inject
-    PassportFormatWriter(DeclaredPassportCache declaredPassportCache, PackCaller packCaller, BaseUrl base) {
-        this.declaredPassportCache = declaredPassportCache;
+    PassportFormatWriter(PackPassportDefinitionCache packPassportDefinitionCache, PackCaller packCaller, BaseUrl base) {
+        this.packPassportDefinitionCache = packPassportDefinitionCache;
         this.packCaller = packCaller;
         this.base = base;
     }
@@ -52,7 +52,7 @@ public class PassportFormatWriter {
     }
 
     private Optional<DeclaredPassport> packOf(Passport passport) {
-        return declaredPassportCache.ofPack(passport.newest().schema().pack());
+        return packPassportDefinitionCache.ofPack(passport.newest().schema().pack());
     }
 
     private PassportView view(Passport passport, DeclaredPassport pack) {

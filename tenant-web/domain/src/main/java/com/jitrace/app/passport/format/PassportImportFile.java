@@ -5,7 +5,7 @@ import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.passport.subject.ProductIdentifier;
 import com.jitrace.app.passport.version.PassportVersionRepository;
-import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.ImportTableLimits;
@@ -49,7 +49,7 @@ public final class PassportImportFile {
     private PassportImportFile() {}
 
     public static boolean isDocument(byte[] bytes) {
-        return PassportDocument.isJson(bytes);
+        return PassportDocumentReader.isJson(bytes);
     }
 
     /** @param subject replaces that of a document; or "" */
@@ -61,7 +61,7 @@ public final class PassportImportFile {
         if (bytes.length > DOCUMENT_BYTES_MAX) {
             throw new UnreadableTableException("table.too-large", DOCUMENT_BYTES_MAX >> 20, 1);
         }
-        return PassportDocument.read(declared.type(), bytes, subject);
+        return PassportDocumentReader.read(declared.type(), bytes, subject);
     }
 
     static ImportTable ofDocument(PassportChange change, List<String> unused) {
@@ -109,17 +109,21 @@ public final class PassportImportFile {
                                                 declared.worded(field).label(language.locale())),
                                         List.of(header -> idOf.apply(header).equals(field.id())))),
                         Stream.of(
-                                ImportField.of(GTIN, BilingualText.of("table.field.gtin"), List.of(ColumnHeader.GTIN))
+                                ImportField.of(
+                                                GTIN,
+                                                BilingualText.of("table.field.gtin"),
+                                                List.of(ColumnHeaderDictionary.GTIN))
                                         .exportedAs("table.field.gtin"),
-                                ImportField.of(LOT, BilingualText.of("table.field.lot"), List.of(ColumnHeader.LOT)),
+                                ImportField.of(
+                                        LOT, BilingualText.of("table.field.lot"), List.of(ColumnHeaderDictionary.LOT)),
                                 ImportField.of(
                                         CODE,
                                         BilingualText.of("table.field.code"),
                                         List.of(
-                                                ColumnHeader.CODE,
+                                                ColumnHeaderDictionary.CODE,
                                                 ImportField.spelled("link").or(ImportField.spelled("digital link")),
-                                                ColumnHeader.SERIAL,
-                                                ColumnHeader.OTHER_CODE)),
+                                                ColumnHeaderDictionary.SERIAL,
+                                                ColumnHeaderDictionary.OTHER_CODE)),
                                 ImportField.of(
                                         SUBJECT, BilingualText.of("table.field.subject"), List.of(SUBJECT::equals)),
                                 ImportField.of(

@@ -2,7 +2,7 @@ package com.jitrace.app.passport.grant;
 
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
-import com.jitrace.app.organisation.grantor.GrantorQueries;
+import com.jitrace.app.organisation.grantor.AccessGrantorValidityQueries;
 import com.jitrace.app.organisation.grantor.LongLivedAccessKind;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -18,18 +18,18 @@ import java.util.Optional;
 @ApplicationScoped
 public class PassportKeyLookup implements LongLivedAccessKind {
     private final Databases databases;
-    private final GrantorQueries grantorQueries;
+    private final AccessGrantorValidityQueries accessGrantorValidityQueries;
     private final Clock clock;
-    private final PassportGrantRepository passportGrantRepository;
+    private final PassportAccessKeyRepository passportGrantRepository;
 
     @Inject
     PassportKeyLookup(
             Databases databases,
-            GrantorQueries grantorQueries,
+            AccessGrantorValidityQueries accessGrantorValidityQueries,
             Clock clock,
-            PassportGrantRepository passportGrantRepository) {
+            PassportAccessKeyRepository passportGrantRepository) {
         this.databases = databases;
-        this.grantorQueries = grantorQueries;
+        this.accessGrantorValidityQueries = accessGrantorValidityQueries;
         this.clock = clock;
         this.passportGrantRepository = passportGrantRepository;
     }
@@ -42,8 +42,8 @@ public class PassportKeyLookup implements LongLivedAccessKind {
                         subject.brand(),
                         () -> passportGrantRepository.findByToken(
                                 SecretTokens.sha256(key.strip()), subject.keys(), clock.instant()))
-                .filter(grant -> grantorQueries.holds(grant.getGrantor()))
-                .map(PassportGrant::getAudience);
+                .filter(grant -> accessGrantorValidityQueries.holds(grant.getGrantor()))
+                .map(PassportAccessKey::getAudience);
     }
 
     @Override

@@ -3,8 +3,8 @@ package com.jitrace.app.passport.reading;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.code.CodeRevealService;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.passport.subject.ProductIdentifier;
@@ -24,7 +24,7 @@ public class PartPassportFinder {
     private static final int PARTS_MAX = 4;
 
     private final Databases databases;
-    private final CodeRevealService codeRevealService;
+    private final ItemCodeAccessService itemCodeAccessService;
     private final CodeLookup codeLookup;
     private final ProductCatalogue productCatalogue;
     private final PublicPassportService publicPassportService;
@@ -33,13 +33,13 @@ public class PartPassportFinder {
     @Inject
     PartPassportFinder(
             Databases databases,
-            CodeRevealService codeRevealService,
+            ItemCodeAccessService itemCodeAccessService,
             CodeLookup codeLookup,
             ProductCatalogue productCatalogue,
             PublicPassportService publicPassportService,
             PublicPartQueries publicPartQueries) {
         this.databases = databases;
-        this.codeRevealService = codeRevealService;
+        this.itemCodeAccessService = itemCodeAccessService;
         this.codeLookup = codeLookup;
         this.productCatalogue = productCatalogue;
         this.publicPassportService = publicPassportService;
@@ -53,7 +53,7 @@ public class PartPassportFinder {
                 .readOnly(
                         item.brand(),
                         () -> publicPartQueries.withCodes(item.productId(), item.ref(), item.index(), PARTS_MAX))
-                .forEach(name -> codeRevealService
+                .forEach(name -> itemCodeAccessService
                         .item(item.brand(), name.batch(), name.index())
                         .ifPresent(part -> pageOf(part)
                                 .ifPresent(page -> pages.merge(

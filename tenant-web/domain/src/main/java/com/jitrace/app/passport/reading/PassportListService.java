@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.author.PassportAuthor;
-import com.jitrace.app.passport.author.PassportAuthorFinder;
+import com.jitrace.app.passport.author.WritablePassportBrandFinder;
 import com.jitrace.app.passport.subject.PassportGranularity;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.subject.PassportSubjectFinder;
@@ -52,7 +52,7 @@ public class PassportListService {
     private final UnitOfWork unitOfWork;
     private final PassportSubjectFinder passportSubjectFinder;
     private final PassportVersionRepository passportVersionRepository;
-    private final PassportAuthorFinder passportAuthorFinder;
+    private final WritablePassportBrandFinder writablePassportBrandFinder;
     private final PassportListQueries passportListQueries;
     private final PassportDraftRepository passportDraftRepository;
 
@@ -61,13 +61,13 @@ public class PassportListService {
             UnitOfWork unitOfWork,
             PassportSubjectFinder passportSubjectFinder,
             PassportVersionRepository passportVersionRepository,
-            PassportAuthorFinder passportAuthorFinder,
+            WritablePassportBrandFinder writablePassportBrandFinder,
             PassportListQueries passportListQueries,
             PassportDraftRepository passportDraftRepository) {
         this.unitOfWork = unitOfWork;
         this.passportSubjectFinder = passportSubjectFinder;
         this.passportVersionRepository = passportVersionRepository;
-        this.passportAuthorFinder = passportAuthorFinder;
+        this.writablePassportBrandFinder = writablePassportBrandFinder;
         this.passportListQueries = passportListQueries;
         this.passportDraftRepository = passportDraftRepository;
     }
@@ -109,7 +109,7 @@ public class PassportListService {
 
     /** By the keys of these rows, how many required fields have no value; none for a passport whose pack is off. */
     public Map<String, Integer> missing(List<PassportRow> rows) {
-        PassportAuthor brand = passportAuthorFinder.required().getFirst();
+        PassportAuthor brand = writablePassportBrandFinder.required().getFirst();
         Collection<PassportSubject> found = passportSubjectFinder
                 .findAll(brand.brand(), rows.stream().map(this::identifier).toList())
                 .values();
@@ -141,7 +141,7 @@ public class PassportListService {
     /** The brands whose passports the user writes. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     public List<PassportAuthor> authors() {
-        return passportAuthorFinder.all();
+        return writablePassportBrandFinder.all();
     }
 
     /**
@@ -151,7 +151,7 @@ public class PassportListService {
      */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     public Optional<EditablePassport> find(String text, String pack) {
-        PassportAuthorFinder.FoundSubjects found = passportAuthorFinder.find(List.of(text));
+        WritablePassportBrandFinder.FoundSubjects found = writablePassportBrandFinder.find(List.of(text));
         PassportAuthor author = found.author();
         return Optional.ofNullable(found.byText().get(text))
                 .map(subject -> unitOfWork.inDatabaseOf(author.brand(), () -> {

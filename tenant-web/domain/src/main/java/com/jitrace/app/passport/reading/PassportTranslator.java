@@ -1,7 +1,7 @@
 package com.jitrace.app.passport.reading;
 
 import com.jitrace.app.extension.InstalledPackRegistry;
-import com.jitrace.app.goods.translation.BrandPhraseRepository;
+import com.jitrace.app.goods.translation.BrandTextTranslationRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.passport.version.Passport;
 import com.jitrace.app.text.BrandTranslations;
@@ -26,17 +26,17 @@ public class PassportTranslator {
     }
 
     private final InstalledPackRegistry installedPackRegistry;
-    private final BrandPhraseRepository brandPhraseRepository;
+    private final BrandTextTranslationRepository brandTextTranslationRepository;
     private final Databases databases;
 
     @Inject
     PassportTranslator(
             InstalledPackRegistry installedPackRegistry,
-            BrandPhraseRepository brandPhraseRepository,
+            BrandTextTranslationRepository brandTextTranslationRepository,
             Databases databases) {
         this.databases = databases;
         this.installedPackRegistry = installedPackRegistry;
-        this.brandPhraseRepository = brandPhraseRepository;
+        this.brandTextTranslationRepository = brandTextTranslationRepository;
     }
 
     public PassportWords of(Passport passport, Language language) {
@@ -58,7 +58,7 @@ public class PassportTranslator {
                 labels,
                 databases.readOnly(
                         passport.subject().brand(),
-                        () -> brandPhraseRepository.cached(passport.values().stream()
+                        () -> brandTextTranslationRepository.cached(passport.values().stream()
                                 .map(Passport.FieldValue::value)
                                 .toList())));
     }

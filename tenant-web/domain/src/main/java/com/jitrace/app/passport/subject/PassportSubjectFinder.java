@@ -3,8 +3,8 @@ package com.jitrace.app.passport.subject;
 import com.jitrace.app.goods.adoption.AdoptedBatchQueries;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.code.CodeRevealService;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -32,7 +32,7 @@ public class PassportSubjectFinder {
     private final CodeLookup codeLookup;
     private final LotRepository lotRepository;
     private final ReadModelQueries readModelQueries;
-    private final CodeRevealService codeRevealService;
+    private final ItemCodeAccessService itemCodeAccessService;
     private final AdoptedBatchQueries adoptedBatchQueries;
     private final PassportBrandRepository passportBrandRepository;
     private final PassportSubjectQueries passportSubjectQueries;
@@ -43,11 +43,11 @@ public class PassportSubjectFinder {
             CodeLookup codeLookup,
             LotRepository lotRepository,
             ReadModelQueries readModelQueries,
-            CodeRevealService codeRevealService,
+            ItemCodeAccessService itemCodeAccessService,
             AdoptedBatchQueries adoptedBatchQueries,
             PassportBrandRepository passportBrandRepository,
             PassportSubjectQueries passportSubjectQueries) {
-        this.codeRevealService = codeRevealService;
+        this.itemCodeAccessService = itemCodeAccessService;
         this.databases = databases;
         this.codeLookup = codeLookup;
         this.lotRepository = lotRepository;
@@ -161,7 +161,7 @@ public class PassportSubjectFinder {
 
     /** The code of an item that has versions of its own. */
     public Optional<String> code(OrganisationId brand, String itemKey) {
-        return codeRevealService
+        return itemCodeAccessService
                 .item(brand, PassportSubject.refOf(itemKey), PassportSubject.indexOf(itemKey))
                 .map(item -> item.code().value());
     }

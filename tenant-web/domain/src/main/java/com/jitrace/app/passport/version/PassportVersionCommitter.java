@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.subject.PassportGranularity;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.sync.document.CanonicalValueJson;
-import com.jitrace.app.sync.document.DocumentRepository;
+import com.jitrace.app.sync.document.ChainReferencedDocumentRepository;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.LotStatement;
@@ -59,18 +59,18 @@ public class PassportVersionCommitter {
     }
 
     private final UnitOfWork unitOfWork;
-    private final DocumentRepository documentRepository;
+    private final ChainReferencedDocumentRepository chainReferencedDocumentRepository;
     private final Outbox outbox;
     private final PassportVersionRepository passportVersionRepository;
 
     @Inject
     PassportVersionCommitter(
             UnitOfWork unitOfWork,
-            DocumentRepository documentRepository,
+            ChainReferencedDocumentRepository chainReferencedDocumentRepository,
             Outbox outbox,
             PassportVersionRepository passportVersionRepository) {
         this.unitOfWork = unitOfWork;
-        this.documentRepository = documentRepository;
+        this.chainReferencedDocumentRepository = chainReferencedDocumentRepository;
         this.outbox = outbox;
         this.passportVersionRepository = passportVersionRepository;
     }
@@ -114,7 +114,7 @@ public class PassportVersionCommitter {
 
     private StoredSchema store(PassportSchema schema) {
         return new StoredSchema(
-                documentRepository.storeDocument(schema.json()),
+                chainReferencedDocumentRepository.storeDocument(schema.json()),
                 schema.fields().stream()
                         .collect(Collectors.toMap(PassportFieldDefinition::id, PassportFieldDefinition::access)));
     }

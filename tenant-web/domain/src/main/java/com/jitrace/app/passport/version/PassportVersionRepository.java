@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.passport.subject.PassportGranularity;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.sync.document.CanonicalValueJson;
-import com.jitrace.app.sync.document.DocumentRepository;
+import com.jitrace.app.sync.document.ChainReferencedDocumentRepository;
 import com.jitrace.app.sync.readmodel.ChainRecordStatusQueries;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -48,15 +48,16 @@ public class PassportVersionRepository {
             List<PassportAccessGroupValues> openings,
             PassportVersion.Anchor anchor) {}
 
-    private final DocumentRepository documentRepository;
+    private final ChainReferencedDocumentRepository chainReferencedDocumentRepository;
     private final QueryCache cache;
     private final Session session;
     private final Cache<String, PassportSchema> schemas =
             Caffeine.newBuilder().maximumSize(SCHEMAS_CACHED_MAX).build();
 
     @Inject
-    PassportVersionRepository(DocumentRepository documentRepository, QueryCache cache, Session session) {
-        this.documentRepository = documentRepository;
+    PassportVersionRepository(
+            ChainReferencedDocumentRepository chainReferencedDocumentRepository, QueryCache cache, Session session) {
+        this.chainReferencedDocumentRepository = chainReferencedDocumentRepository;
         this.cache = cache;
         this.session = session;
     }
@@ -198,7 +199,8 @@ public class PassportVersionRepository {
     private PassportSchema schema(String hash) {
         return schemas.get(
                 hash,
-                missing -> new PassportSchema(documentRepository.document(hash).orElseThrow()));
+                missing -> new PassportSchema(
+                        chainReferencedDocumentRepository.document(hash).orElseThrow()));
     }
 
     private static CanonicalJson parsed(String column) {

@@ -1,7 +1,7 @@
 package com.jitrace.app.passport.version;
 
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.feature.FeatureUsageProbe;
+import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.schema.DatabaseTable;
 import com.jitrace.app.organisation.schema.TableOwner;
 import jakarta.enterprise.context.Dependent;
@@ -20,12 +20,12 @@ class PassportVersionTables implements TableOwner {
     }
 
     @Produces
-    static FeatureUse useOfPassportVersion() {
-        return new FeatureUse(Feature.PASSPORTS, "SELECT 1 FROM passport_version");
+    static FeatureUsageProbe useOfPassportVersion() {
+        return new FeatureUsageProbe(OptionalBrandFeature.PASSPORTS, "SELECT 1 FROM passport_version");
     }
 
     @Produces
-    static FeatureUse useOfPassportDraft() {
-        return new FeatureUse(Feature.PASSPORTS, "SELECT 1 FROM passport_draft");
+    static FeatureUsageProbe useOfPassportDraft() {
+        return new FeatureUsageProbe(OptionalBrandFeature.PASSPORTS, "SELECT 1 FROM passport_draft");
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.passport.version;
 
-import com.jitrace.app.extension.DeclaredPassportCache;
+import com.jitrace.app.extension.PackPassportDefinitionCache;
 import com.jitrace.app.extension.PassportValues;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.readmodel.ChainRecordStatusQueries;
@@ -17,23 +17,23 @@ class PublicPassportValues implements PassportValues {
     private static final QueryCache.Query<Map<String, String>> COMMON = new QueryCache.Query<>(
             values -> 4 * values.toString().length(), "passport_version", ChainRecordStatusQueries.LOTS_TABLE);
 
-    private final DeclaredPassportCache declaredPassportCache;
+    private final PackPassportDefinitionCache packPassportDefinitionCache;
     private final PassportVersionRepository passportVersionRepository;
     private final QueryCache cache;
 
     @Inject
     PublicPassportValues(
-            DeclaredPassportCache declaredPassportCache,
+            PackPassportDefinitionCache packPassportDefinitionCache,
             PassportVersionRepository passportVersionRepository,
             QueryCache cache) {
-        this.declaredPassportCache = declaredPassportCache;
+        this.packPassportDefinitionCache = packPassportDefinitionCache;
         this.passportVersionRepository = passportVersionRepository;
         this.cache = cache;
     }
 
     @Override
     public Map<String, String> common(String pack, String productId, Optional<String> lotId) {
-        if (declaredPassportCache.ofPack(pack).isEmpty()) {
+        if (packPassportDefinitionCache.ofPack(pack).isEmpty()) {
             return Map.of();
         }
         List<String> keys = Stream.concat(Stream.of(productId), lotId.stream()).toList();
@@ -46,7 +46,7 @@ class PublicPassportValues implements PassportValues {
 
     @Override
     public Map<Integer, Map<String, String>> individual(String pack, String ref, int first, int last) {
-        if (declaredPassportCache.ofPack(pack).isEmpty()) {
+        if (packPassportDefinitionCache.ofPack(pack).isEmpty()) {
             return Map.of();
         }
         return passportVersionRepository.ofItems(pack, ref, first, last);

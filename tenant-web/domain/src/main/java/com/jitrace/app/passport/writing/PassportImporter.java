@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
 import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.passport.author.PassportAuthorFinder;
+import com.jitrace.app.passport.author.WritablePassportBrandFinder;
 import com.jitrace.app.passport.format.PassportChange;
 import com.jitrace.app.passport.format.PassportImportFile;
 import com.jitrace.app.passport.subject.PassportGranularity;
@@ -17,7 +17,7 @@ import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.version.PassportVersion;
 import com.jitrace.app.passport.version.PassportVersionCommitter;
 import com.jitrace.app.passport.version.PassportVersionRepository;
-import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTable;
@@ -60,14 +60,16 @@ public class PassportImporter implements Importer {
 
     private final UnitOfWork unitOfWork;
     private final PassportService passportService;
-    private final PassportAuthorFinder passportAuthorFinder;
+    private final WritablePassportBrandFinder writablePassportBrandFinder;
 
     @Inject
     PassportImporter(
-            UnitOfWork unitOfWork, PassportService passportService, PassportAuthorFinder passportAuthorFinder) {
+            UnitOfWork unitOfWork,
+            PassportService passportService,
+            WritablePassportBrandFinder writablePassportBrandFinder) {
         this.unitOfWork = unitOfWork;
         this.passportService = passportService;
-        this.passportAuthorFinder = passportAuthorFinder;
+        this.writablePassportBrandFinder = writablePassportBrandFinder;
     }
 
     /**
@@ -114,14 +116,14 @@ public class PassportImporter implements Importer {
         if (!PassportImportFile.hasValues(check.file())) {
             throw new UnreadableTableException("passports.no-fields");
         }
-        check.askAbout(ColumnHeader.CODE, ColumnHeader.SERIAL, ColumnHeader.LOT);
+        check.askAbout(ColumnHeaderDictionary.CODE, ColumnHeaderDictionary.SERIAL, ColumnHeaderDictionary.LOT);
         DeclaredPassport declared = declared(check.options());
         Language language = Language.ofStored(check.options().text("language"));
         List<FieldRow> all = check.wholeRows();
         List<String> names = all.stream()
                 .map(row -> PassportImportFile.subjectOf(row, check.options().text("subject")))
                 .toList();
-        PassportAuthorFinder.FoundSubjects found = passportAuthorFinder.find(names);
+        WritablePassportBrandFinder.FoundSubjects found = writablePassportBrandFinder.find(names);
         PassportService.WriteTarget target = new PassportService.WriteTarget(found.author(), declared);
         List<SubjectRow> rows = locate(all, names, found, check);
         List<String> products =
@@ -135,7 +137,10 @@ public class PassportImporter implements Importer {
 
     /** Models before lots, and lots before items; items in the order of the table's key, in which they are inserted fastest. */
     private static List<SubjectRow> locate(
-            List<FieldRow> rows, List<String> names, PassportAuthorFinder.FoundSubjects found, ImportFileCheck check) {
+            List<FieldRow> rows,
+            List<String> names,
+            WritablePassportBrandFinder.FoundSubjects found,
+            ImportFileCheck check) {
         List<SubjectRow> located = new ArrayList<>();
         for (int at = 0; at < rows.size(); at++) {
             FieldRow row = rows.get(at);

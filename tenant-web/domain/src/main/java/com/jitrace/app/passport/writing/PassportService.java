@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.author.PassportAuthor;
-import com.jitrace.app.passport.author.PassportAuthorFinder;
+import com.jitrace.app.passport.author.WritablePassportBrandFinder;
 import com.jitrace.app.passport.format.PassportChange;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.subject.PassportSubjectFinder;
@@ -40,7 +40,7 @@ public class PassportService {
     record WriteTarget(PassportAuthor author, DeclaredPassport declared) {}
 
     private final UnitOfWork unitOfWork;
-    private final PassportAuthorFinder passportAuthorFinder;
+    private final WritablePassportBrandFinder writablePassportBrandFinder;
     private final PassportSubjectFinder passportSubjectFinder;
     private final PassportVersionRepository passportVersionRepository;
     private final PassportVersionCommitter passportVersionCommitter;
@@ -50,14 +50,14 @@ public class PassportService {
     @Inject
     PassportService(
             UnitOfWork unitOfWork,
-            PassportAuthorFinder passportAuthorFinder,
+            WritablePassportBrandFinder writablePassportBrandFinder,
             PassportSubjectFinder passportSubjectFinder,
             PassportVersionRepository passportVersionRepository,
             PassportVersionCommitter passportVersionCommitter,
             PassportDraftRepository passportDraftRepository,
             PassportLockQueries passportLockQueries) {
         this.unitOfWork = unitOfWork;
-        this.passportAuthorFinder = passportAuthorFinder;
+        this.writablePassportBrandFinder = writablePassportBrandFinder;
         this.passportSubjectFinder = passportSubjectFinder;
         this.passportVersionRepository = passportVersionRepository;
         this.passportVersionCommitter = passportVersionCommitter;
@@ -67,7 +67,7 @@ public class PassportService {
 
     /** The passports that the user can write. */
     public List<DeclaredPassport> types() {
-        return passportAuthorFinder.required().stream()
+        return writablePassportBrandFinder.required().stream()
                 .flatMap(author -> author.types().stream())
                 .collect(Collectors.toMap(
                         type -> type.pack().id(), type -> type, (first, same) -> first, LinkedHashMap::new))
@@ -147,7 +147,8 @@ public class PassportService {
     private PassportResult withTarget(
             String pack, PassportChange change, BiFunction<WriteTarget, Located, PassportResult> work) {
         return withType(pack, declared -> {
-            PassportAuthorFinder.FoundSubjects found = passportAuthorFinder.find(List.of(change.subject()));
+            WritablePassportBrandFinder.FoundSubjects found =
+                    writablePassportBrandFinder.find(List.of(change.subject()));
             return Optional.ofNullable(found.byText().get(change.subject()))
                     .map(subject -> work.apply(new WriteTarget(found.author(), declared), new Located(subject, change)))
                     .orElseGet(() -> new PassportResult.NotWritten(List.of(unknown(change.subject()))));

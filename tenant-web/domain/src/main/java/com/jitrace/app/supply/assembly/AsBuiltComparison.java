@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.outcome.MovementRefusal;
-import com.jitrace.app.goods.recording.AssemblySnapshot;
+import com.jitrace.app.goods.recording.AssemblyItemAndPartsState;
 import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ public record AsBuiltComparison(List<Line> lines, List<MovementRefusal> refusals
     }
 
     /** @param whole whether missing parts are a refusal */
-    static AsBuiltComparison of(BillOfMaterialView bill, AssemblySnapshot bench, boolean whole) {
+    static AsBuiltComparison of(BillOfMaterialView bill, AssemblyItemAndPartsState bench, boolean whole) {
         List<MovementRefusal> refusals = new ArrayList<>(bench.refusals());
         bench.item().flatMap(AsBuiltComparison::fault).ifPresent(refusals::add);
         if (bill.version() == 0) {
@@ -63,7 +63,7 @@ public record AsBuiltComparison(List<Line> lines, List<MovementRefusal> refusals
         Map<String, Long> added = new HashMap<>();
         Map<String, BillOfMaterialView.Line> designed = new HashMap<>();
         bill.lines().forEach(line -> designed.put(line.part(), line));
-        for (AssemblySnapshot.Piece part : bench.parts()) {
+        for (AssemblyItemAndPartsState.Piece part : bench.parts()) {
             Optional<String> fault = fault(bench, part)
                     .or(() -> fits(
                             designed.get(part.productId()),
@@ -74,7 +74,7 @@ public record AsBuiltComparison(List<Line> lines, List<MovementRefusal> refusals
                     code -> refusals.add(new MovementRefusal(part.code(), code)),
                     () -> added.merge(part.productId(), 1L, Long::sum));
         }
-        for (AssemblySnapshot.Counted some : bench.counted()) {
+        for (AssemblyItemAndPartsState.Counted some : bench.counted()) {
             Optional<String> fault = fault(some)
                     .or(() -> fits(
                             designed.get(some.productId()),
@@ -103,7 +103,7 @@ public record AsBuiltComparison(List<Line> lines, List<MovementRefusal> refusals
     }
 
     /** For an item that is unknown or with another organisation: its bill of material is not for this one. */
-    static AsBuiltComparison withoutBill(AssemblySnapshot bench) {
+    static AsBuiltComparison withoutBill(AssemblyItemAndPartsState bench) {
         return new AsBuiltComparison(List.of(), bench.refusals())
                 .and(bench.item().flatMap(AsBuiltComparison::fault).stream().toList());
     }
@@ -124,17 +124,18 @@ public record AsBuiltComparison(List<Line> lines, List<MovementRefusal> refusals
     }
 
     /** A refused amount is not added, and must not count as missing too. */
-    private static boolean hasTooMuch(AssemblySnapshot bench, Line line) {
+    private static boolean hasTooMuch(AssemblyItemAndPartsState bench, Line line) {
         return line.inside()
                         + bench.counted().stream()
                                 .filter(some ->
                                         some.productId().equals(line.designed().part()))
-                                .mapToLong(AssemblySnapshot.Counted::quantity)
+                                .mapToLong(AssemblyItemAndPartsState.Counted::quantity)
                                 .sum()
                 > line.designed().most();
     }
 
-    private static long room(BillOfMaterialView bill, AssemblySnapshot bench, Map<String, Long> added, String product) {
+    private static long room(
+            BillOfMaterialView bill, AssemblyItemAndPartsState bench, Map<String, Long> added, String product) {
         long wanted = bill.lines().stream()
                 .filter(line -> line.part().equals(product))
                 .mapToLong(BillOfMaterialView.Line::most)
@@ -152,7 +153,7 @@ public record AsBuiltComparison(List<Line> lines, List<MovementRefusal> refusals
         return pieces > room ? Optional.of("assembly.surplus") : Optional.empty();
     }
 
-    private static Optional<MovementRefusal> fault(AssemblySnapshot.Piece item) {
+    private static Optional<MovementRefusal> fault(AssemblyItemAndPartsState.Piece item) {
         String code = switch (item.state().status()) {
             case ItemState.RELEASED ->
                 !item.held() ? "assembly.item-not-here" : item.state().unit().isEmpty() ? "" : "assembly.item-packed";
@@ -163,7 +164,7 @@ public record AsBuiltComparison(List<Line> lines, List<MovementRefusal> refusals
         return code.isEmpty() ? Optional.empty() : Optional.of(new MovementRefusal(item.code(), code));
     }
 
-    private static Optional<String> fault(AssemblySnapshot bench, AssemblySnapshot.Piece part) {
+    private static Optional<String> fault(AssemblyItemAndPartsState bench, AssemblyItemAndPartsState.Piece part) {
         if (bench.item().filter(item -> item.code().equals(part.code())).isPresent()) {
             return Optional.of("assembly.itself");
         } else if (bench.item()
@@ -180,12 +181,12 @@ public record AsBuiltComparison(List<Line> lines, List<MovementRefusal> refusals
         };
     }
 
-    private static Optional<String> fault(AssemblySnapshot.Counted some) {
+    private static Optional<String> fault(AssemblyItemAndPartsState.Counted some) {
         if (some.productId().isEmpty()) {
             return Optional.of("assembly.lot-unknown");
         }
         if (some.quantity() == 0) {
-            return Optional.of(CountedLotReader.UNREADABLE);
+            return Optional.of(UncodedStockReader.UNREADABLE);
         }
         return some.quantity() > some.there() ? Optional.of("assembly.stock") : Optional.empty();
     }

@@ -3,8 +3,8 @@ package com.jitrace.app.supply.assembly;
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.goods.recording.AssemblyItemAndPartsState;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
-import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Allowed;
@@ -18,7 +18,7 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.text.BilingualText;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.spi.Finding;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -61,10 +61,10 @@ public class AssemblyService {
     }
 
     private final UnitOfWork unitOfWork;
-    private final AssemblyBenchReader assemblyBenchReader;
-    private final LotPicker picker;
-    private final BenchMovementRecorder benchMovementRecorder;
-    private final CountedStockValidator countedStockValidator;
+    private final AssemblyBenchFactReader assemblyBenchFactReader;
+    private final LotPiecePicker lotPiecePicker;
+    private final AssemblyMovementRecorder assemblyMovementRecorder;
+    private final UncodedStockValidator uncodedStockValidator;
     private final ReadModelQueries readModelQueries;
     private final AssemblyStepRepository assemblyStepRepository;
     private final BillOfMaterialRepository billOfMaterialRepository;
@@ -75,10 +75,10 @@ public class AssemblyService {
     @Inject
     AssemblyService(
             UnitOfWork unitOfWork,
-            AssemblyBenchReader assemblyBenchReader,
-            LotPicker picker,
-            BenchMovementRecorder benchMovementRecorder,
-            CountedStockValidator countedStockValidator,
+            AssemblyBenchFactReader assemblyBenchFactReader,
+            LotPiecePicker lotPiecePicker,
+            AssemblyMovementRecorder assemblyMovementRecorder,
+            UncodedStockValidator uncodedStockValidator,
             ReadModelQueries readModelQueries,
             AssemblyStepRepository assemblyStepRepository,
             BillOfMaterialRepository billOfMaterialRepository,
@@ -87,10 +87,10 @@ public class AssemblyService {
             PartQueries partQueries) {
         this.readModelQueries = readModelQueries;
         this.unitOfWork = unitOfWork;
-        this.assemblyBenchReader = assemblyBenchReader;
-        this.picker = picker;
-        this.benchMovementRecorder = benchMovementRecorder;
-        this.countedStockValidator = countedStockValidator;
+        this.assemblyBenchFactReader = assemblyBenchFactReader;
+        this.lotPiecePicker = lotPiecePicker;
+        this.assemblyMovementRecorder = assemblyMovementRecorder;
+        this.uncodedStockValidator = uncodedStockValidator;
         this.assemblyStepRepository = assemblyStepRepository;
         this.billOfMaterialRepository = billOfMaterialRepository;
         this.blockedPartsFactory = blockedPartsFactory;
@@ -103,20 +103,20 @@ public class AssemblyService {
         if (scanned.tooMuch()) {
             return new AsBuiltComparison(List.of(), List.of(new MovementRefusal("", "capture.too-many-items")));
         }
-        LotPicker.Picked picked = picked(scanned, own -> picker.fromStock(own, scanned));
+        LotPiecePicker.Picked picked = picked(scanned, own -> lotPiecePicker.fromStock(own, scanned));
         return compare(look(picked), picked, whole, Optional.empty());
     }
 
-    private LotPicker.Picked picked(Scanned scanned, Function<Set<String>, LotPicker.Picked> pick) {
+    private LotPiecePicker.Picked picked(Scanned scanned, Function<Set<String>, LotPiecePicker.Picked> pick) {
         if (scanned.counted().isEmpty()) {
-            return new LotPicker.Picked(scanned, List.of(), Set.of(), List.of());
+            return new LotPiecePicker.Picked(scanned, List.of(), Set.of(), List.of());
         }
-        Set<String> own = picker.ownParties(unitOfWork.user().organisation());
+        Set<String> own = lotPiecePicker.ownParties(unitOfWork.user().organisation());
         return unitOfWork.inTransaction(() -> pick.apply(own));
     }
 
-    private AssemblySnapshot look(LotPicker.Picked picked) {
-        return assemblyBenchReader.look(
+    private AssemblyItemAndPartsState look(LotPiecePicker.Picked picked) {
+        return assemblyBenchFactReader.look(
                 picked.scanned().item(),
                 picked.scanned().parts(),
                 picked.scanned().counted(),
@@ -124,7 +124,7 @@ public class AssemblyService {
     }
 
     private AsBuiltComparison compare(
-            AssemblySnapshot bench, LotPicker.Picked picked, boolean whole, Optional<PlaceInput> where) {
+            AssemblyItemAndPartsState bench, LotPiecePicker.Picked picked, boolean whole, Optional<PlaceInput> where) {
         return bench.item()
                 .filter(item -> (item.held() && !item.state().status().equals(ItemState.SOLD))
                         || item.brand().equals(unitOfWork.user().organisation()))
@@ -154,24 +154,27 @@ public class AssemblyService {
     }
 
     private AsBuiltComparison withHistory(
-            AsBuiltComparison built, AssemblySnapshot bench, AssemblySnapshot.Piece item, Optional<PlaceInput> where) {
+            AsBuiltComparison built,
+            AssemblyItemAndPartsState bench,
+            AssemblyItemAndPartsState.Piece item,
+            Optional<PlaceInput> where) {
         String region = where.map(PlaceInput::region).orElse("");
         return unitOfWork.inDatabaseOf(
                 item.brand(),
                 () -> built.and(new PartRefusalWording(
                                         blockedPartsFactory.create(readModelQueries), unitOfWork.now(), region)
                                 .of(bench))
-                        .withUsed(new PartHistory(partQueries, bench).used()));
+                        .withUsed(new PartEarlierUse(partQueries, bench).used()));
     }
 
     /** A brand's own item is recorded as made with its first parts. */
-    private boolean isMadeNow(AssemblySnapshot.Piece item) {
+    private boolean isMadeNow(AssemblyItemAndPartsState.Piece item) {
         return item.state().status().equals(ItemState.ISSUED)
                 && item.brand().equals(unitOfWork.user().organisation());
     }
 
     /** Parts and lots that a contract manufacturer holds back itself; its brand does not know of them. */
-    private List<MovementRefusal> heldByBuilder(AssemblySnapshot bench) {
+    private List<MovementRefusal> heldByBuilder(AssemblyItemAndPartsState bench) {
         return unitOfWork.inTransaction(() -> {
             List<MovementRefusal> held = new ArrayList<>();
             bench.parts().stream()
@@ -187,7 +190,7 @@ public class AssemblyService {
     }
 
     /** The bill comes from the brand's database, also when another organisation builds the product. */
-    private BillOfMaterialView bill(AssemblySnapshot.Piece item) {
+    private BillOfMaterialView bill(AssemblyItemAndPartsState.Piece item) {
         return unitOfWork
                 .inDatabaseOf(item.brand(), () -> billOfMaterialRepository.of(item.productId()))
                 .orElse(new BillOfMaterialView(item.productId(), 0, List.of()));
@@ -202,12 +205,12 @@ public class AssemblyService {
         if (scanned.tooMuch()) {
             return refused(new MovementRefusal("", "capture.too-many-items"));
         }
-        LotPicker.Picked picked = picked(scanned, own -> picker.fromStock(own, scanned));
-        AssemblySnapshot bench = look(picked);
+        LotPiecePicker.Picked picked = picked(scanned, own -> lotPiecePicker.fromStock(own, scanned));
+        AssemblyItemAndPartsState bench = look(picked);
         AsBuiltComparison built = compare(bench, picked, whole, where);
         RecordingResult recorded = built.refusals().isEmpty() && bench.item().isPresent()
-                ? benchMovementRecorder.build(
-                        AuthorisedAct.ASSEMBLE,
+                ? assemblyMovementRecorder.build(
+                        AuthorisableAct.ASSEMBLE,
                         work(
                                 bench,
                                 step(
@@ -235,18 +238,18 @@ public class AssemblyService {
         if (scanned.tooMuch()) {
             return refused(new MovementRefusal("", "capture.too-many-items"));
         }
-        AssemblySnapshot alone = assemblyBenchReader.look(scanned.item(), List.of(), List.of());
+        AssemblyItemAndPartsState alone = assemblyBenchFactReader.look(scanned.item(), List.of(), List.of());
         if (alone.item().isEmpty()) {
             return new RecordingResult.NotRecorded(alone.refusals());
         }
-        LotPicker.Picked picked =
-                picked(scanned, own -> picker.fromItem(scanned, alone.item().get()));
-        AssemblySnapshot bench = look(picked);
+        LotPiecePicker.Picked picked = picked(
+                scanned, own -> lotPiecePicker.fromItem(scanned, alone.item().get()));
+        AssemblyItemAndPartsState bench = look(picked);
         List<MovementRefusal> refusals = new ArrayList<>(bench.refusals());
         refusals.addAll(picked.refusals());
         bench.counted().stream()
                 .filter(some -> some.quantity() == 0)
-                .forEach(some -> refusals.add(new MovementRefusal(some.lot(), CountedLotReader.UNREADABLE)));
+                .forEach(some -> refusals.add(new MovementRefusal(some.lot(), UncodedStockReader.UNREADABLE)));
         bench.item().flatMap(this::againstRework).ifPresent(refusals::add);
         bench.parts().stream()
                 .filter(part -> part.state().status().equals(ItemState.RELEASED) && part.held())
@@ -255,8 +258,8 @@ public class AssemblyService {
             refusals.add(new MovementRefusal("", "assembly.no-parts"));
         }
         return refusals.isEmpty() && bench.item().isPresent()
-                ? benchMovementRecorder.build(
-                        AuthorisedAct.DISASSEMBLE,
+                ? assemblyMovementRecorder.build(
+                        AuthorisableAct.DISASSEMBLE,
                         work(
                                 bench,
                                 step(
@@ -267,7 +270,7 @@ public class AssemblyService {
                 : new RecordingResult.NotRecorded(refusals);
     }
 
-    private Optional<MovementRefusal> againstRework(AssemblySnapshot.Piece item) {
+    private Optional<MovementRefusal> againstRework(AssemblyItemAndPartsState.Piece item) {
         boolean sold = item.state().status().equals(ItemState.SOLD);
         boolean possible = sold
                 ? item.brand().equals(unitOfWork.user().organisation())
@@ -278,13 +281,13 @@ public class AssemblyService {
                         new MovementRefusal(item.code(), sold ? AsBuiltComparison.SOLD : "assembly.item-not-here"));
     }
 
-    private Runnable step(AssemblyBenchStep.Kind kind, String words, List<AssemblySnapshot.Piece> items) {
+    private Runnable step(AssemblyBenchStep.Kind kind, String words, List<AssemblyItemAndPartsState.Piece> items) {
         AssemblyBenchStep step =
                 new AssemblyBenchStep(kind, words.strip(), unitOfWork.user().displayName(), unitOfWork.now());
         return () -> items.forEach(item -> assemblyStepRepository.insert(step, item));
     }
 
-    private static AssemblyRecorder.Work work(AssemblySnapshot bench, Runnable alongside) {
+    private static AssemblyRecorder.Work work(AssemblyItemAndPartsState bench, Runnable alongside) {
         List<AssemblyRecorder.Amount> counted = bench.counted().stream()
                 .map(some -> new AssemblyRecorder.Amount(some.lot(), some.quantity()))
                 .toList();
@@ -296,34 +299,34 @@ public class AssemblyService {
         if (reason.length() > AssemblyBenchStep.WORDS_CHARACTERS_MAX) {
             return refused(new MovementRefusal("", "receiving.words"));
         }
-        List<AssemblySnapshot.Piece> items = reason.isBlank() || codes.size() > CODES_MAX
+        List<AssemblyItemAndPartsState.Piece> items = reason.isBlank() || codes.size() > CODES_MAX
                 ? List.of()
-                : assemblyBenchReader.look("", codes, List.of()).parts();
-        return benchMovementRecorder.scrap(
+                : assemblyBenchFactReader.look("", codes, List.of()).parts();
+        return assemblyMovementRecorder.scrap(
                 new GoodsSelection.Codes(codes), where, step(AssemblyBenchStep.Kind.SCRAPPED, reason, items));
     }
 
     /** Records counted pieces of a lot of an own product, named by its printed label: they come into stock, go out, or are handed over. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
     public RecordingResult count(String product, String label, AssemblyRecorder.Flow flow, Optional<PlaceInput> where) {
-        return countedStockValidator.ofOwnLot(product, label, flow, where);
+        return uncodedStockValidator.ofOwnLot(product, label, flow, where);
     }
 
     /** The same for a lot of a brand for which this organisation works, by its id on the chain. */
     public RecordingResult count(
             OrganisationId brand, String lot, AssemblyRecorder.Flow flow, Optional<PlaceInput> where) {
-        return countedStockValidator.ofLot(brand, lot, flow, where);
+        return uncodedStockValidator.ofLot(brand, lot, flow, where);
     }
 
     /** Counted pieces that this organisation holds. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
-    public List<CountedLotReader.Balance> stock() {
-        return assemblyBenchReader.balances();
+    public List<UncodedStockReader.Balance> stock() {
+        return assemblyBenchFactReader.balances();
     }
 
     /** What people call the lot or part number that a refusal names by its id. */
     public String name(String subject) {
-        return assemblyBenchReader.name(subject);
+        return assemblyBenchFactReader.name(subject);
     }
 
     private static RecordingResult refused(MovementRefusal refusal) {

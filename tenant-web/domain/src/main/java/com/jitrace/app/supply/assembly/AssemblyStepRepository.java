@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.assembly;
 
-import com.jitrace.app.goods.recording.AssemblySnapshot;
+import com.jitrace.app.goods.recording.AssemblyItemAndPartsState;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -24,7 +24,7 @@ class AssemblyStepRepository {
         this.session = session;
     }
 
-    void insert(AssemblyBenchStep benchStep, AssemblySnapshot.Piece item) {
+    void insert(AssemblyBenchStep benchStep, AssemblyItemAndPartsState.Piece item) {
         Sql.of(
                         "INSERT INTO bench_step (ref, item_index, step, words, by_name, done_at) VALUES (?)",
                         List.of(

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.assembly;
 
-import com.jitrace.app.goods.lot.MaterialUnit;
+import com.jitrace.app.goods.lot.MaterialMeasureUnit;
 import com.jitrace.app.supply.part.TracingMode;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;
@@ -29,7 +29,7 @@ public class BillOfMaterialLine {
     private long tolerance;
 
     @Enumerated(EnumType.STRING)
-    private MaterialUnit unit;
+    private MaterialMeasureUnit unit;
 
     @SuppressWarnings("NullAway.Init")
     protected BillOfMaterialLine() {}

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductRepository;
-import com.jitrace.app.goods.lot.MaterialUnit;
+import com.jitrace.app.goods.lot.MaterialMeasureUnit;
 import com.jitrace.app.goods.lot.MaterialUnitRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -72,7 +72,7 @@ public class BillOfMaterialService {
 
     /** The unit in which the lines of this part number count. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    public MaterialUnit unit(String part) {
+    public MaterialMeasureUnit unit(String part) {
         return databases.readOnly(user.required().organisation(), () -> materialUnitRepository.ofProduct(part));
     }
 

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.assembly;
 
-import com.jitrace.app.goods.lot.MaterialUnit;
+import com.jitrace.app.goods.lot.MaterialMeasureUnit;
 import com.jitrace.app.supply.part.TracingMode;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +28,7 @@ public record BillOfMaterialView(String product, int version, List<Line> lines) 
      * @param tolerance by which count an item may have more or less
      */
     public record Line(
-            String part, long quantity, TracingMode tracing, boolean shown, long tolerance, MaterialUnit unit) {
+            String part, long quantity, TracingMode tracing, boolean shown, long tolerance, MaterialMeasureUnit unit) {
         public Line {
             if (quantity < 1 || unit.whole(quantity) > QUANTITY_MAX) {
                 throw new IllegalArgumentException("a quantity is 1 to " + QUANTITY_MAX + ", not " + quantity);
@@ -37,7 +37,7 @@ public record BillOfMaterialView(String product, int version, List<Line> lines) 
 
         /** A line of exactly so many pieces. */
         public Line(String part, long quantity, TracingMode tracing, boolean shown) {
-            this(part, quantity, tracing, shown, 0, MaterialUnit.PIECE);
+            this(part, quantity, tracing, shown, 0, MaterialMeasureUnit.PIECE);
         }
 
         /** A line that the product's page does not show. */
@@ -52,7 +52,7 @@ public record BillOfMaterialView(String product, int version, List<Line> lines) 
 
         /** Empty when amount or tolerance cannot be read in this unit, or the amount is outside the limits. */
         public static Optional<Line> read(
-                String part, MaterialUnit unit, String amount, String tolerance, TracingMode tracing) {
+                String part, MaterialMeasureUnit unit, String amount, String tolerance, TracingMode tracing) {
             return unit.read(amount)
                     .filter(count -> count > 0 && unit.whole(count) <= QUANTITY_MAX)
                     .flatMap(count -> unit.readTolerance(tolerance, count)
@@ -98,7 +98,7 @@ public record BillOfMaterialView(String product, int version, List<Line> lines) 
         } else if (lines.stream().anyMatch(line -> line.least() < 1)) {
             return Optional.of("material.tolerance-large");
         } else if (lines.stream()
-                .anyMatch(line -> line.unit() != MaterialUnit.PIECE && line.tracing() == TracingMode.PIECE)) {
+                .anyMatch(line -> line.unit() != MaterialMeasureUnit.PIECE && line.tracing() == TracingMode.PIECE)) {
             return Optional.of("material.by-piece");
         }
         return Optional.empty();

@@ -2,18 +2,18 @@ package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
-import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
-import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
-import com.jitrace.app.supply.hold.BlockedContentFinder;
+import com.jitrace.app.supply.hold.ItemsWithBlockedPartsFinder;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.IndexRanges;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -28,7 +28,7 @@ class BlockedContentsRule implements MovementRule {
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
     private final QueryCache cache;
-    private final BlockedContentFinder.Factory blockedContentsFactory;
+    private final ItemsWithBlockedPartsFinder.Factory blockedContentsFactory;
     private final PartQueries partQueries;
 
     @Inject
@@ -36,7 +36,7 @@ class BlockedContentsRule implements MovementRule {
             Databases databases,
             ReadModelQueries readModelQueries,
             QueryCache cache,
-            BlockedContentFinder.Factory blockedContentsFactory,
+            ItemsWithBlockedPartsFinder.Factory blockedContentsFactory,
             PartQueries partQueries) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
@@ -46,8 +46,8 @@ class BlockedContentsRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
-        return act == AuthorisedAct.SELL;
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisableAct act) {
+        return act == AuthorisableAct.SELL;
     }
 
     @Override
@@ -55,8 +55,8 @@ class BlockedContentsRule implements MovementRule {
         return movement.shares().stream()
                 .flatMap(share -> share.items().stream()
                         .flatMap(items -> blocked(share.party().tenant(), items)
-                                .mapToObj(index -> BlockedGoods.of(
-                                                MovementBlockReason.BLOCKED_PARTS,
+                                .mapToObj(index -> MovementObstacle.of(
+                                                MovementRefusalReason.BLOCKED_PARTS,
                                                 ItemRangeOrUnit.items(items.batch(), index, index),
                                                 "")
                                         .refusal())))

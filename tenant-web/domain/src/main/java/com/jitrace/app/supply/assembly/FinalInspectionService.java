@@ -1,9 +1,9 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.movement.MovementRuleResult;
-import com.jitrace.app.goods.outcome.MovementBlockReason;
 import com.jitrace.app.goods.outcome.MovementRefusal;
-import com.jitrace.app.goods.recording.AssemblySnapshot;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
+import com.jitrace.app.goods.recording.AssemblyItemAndPartsState;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -11,7 +11,7 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -24,9 +24,9 @@ import java.util.stream.Stream;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
 public class FinalInspectionService {
     private final Databases databases;
-    private final AssemblyBenchReader assemblyBenchReader;
+    private final AssemblyBenchFactReader assemblyBenchFactReader;
     private final UnfinishedAssemblyFinder unfinishedAssemblyFinder;
-    private final BenchMovementRecorder benchMovementRecorder;
+    private final AssemblyMovementRecorder assemblyMovementRecorder;
     private final CurrentUser user;
     private final Clock clock;
     private final AssemblyStepRepository assemblyStepRepository;
@@ -34,16 +34,16 @@ public class FinalInspectionService {
     @Inject
     FinalInspectionService(
             Databases databases,
-            AssemblyBenchReader assemblyBenchReader,
+            AssemblyBenchFactReader assemblyBenchFactReader,
             UnfinishedAssemblyFinder unfinishedAssemblyFinder,
-            BenchMovementRecorder benchMovementRecorder,
+            AssemblyMovementRecorder assemblyMovementRecorder,
             CurrentUser user,
             Clock clock,
             AssemblyStepRepository assemblyStepRepository) {
         this.databases = databases;
-        this.assemblyBenchReader = assemblyBenchReader;
+        this.assemblyBenchFactReader = assemblyBenchFactReader;
         this.unfinishedAssemblyFinder = unfinishedAssemblyFinder;
-        this.benchMovementRecorder = benchMovementRecorder;
+        this.assemblyMovementRecorder = assemblyMovementRecorder;
         this.user = user;
         this.clock = clock;
         this.assemblyStepRepository = assemblyStepRepository;
@@ -58,8 +58,8 @@ public class FinalInspectionService {
             return MovementRuleResult.of(List.of(new MovementRefusal("", "receiving.words")));
         }
         SignedInUser who = user.required();
-        AssemblySnapshot bench = assemblyBenchReader.look(codes.getFirst(), codes, List.of());
-        MovementRuleResult ofRules = benchMovementRecorder.judgeRelease(codes);
+        AssemblyItemAndPartsState bench = assemblyBenchFactReader.look(codes.getFirst(), codes, List.of());
+        MovementRuleResult ofRules = assemblyMovementRecorder.judgeRelease(codes);
         return databases.inTransaction(who.organisation(), () -> {
             List<MovementRefusal> refusals = Stream.concat(
                             bench.refusals().stream().distinct(),
@@ -81,15 +81,15 @@ public class FinalInspectionService {
         });
     }
 
-    private Optional<String> fault(AssemblySnapshot.Piece item) {
+    private Optional<String> fault(AssemblyItemAndPartsState.Piece item) {
         if (item.state().status().equals(ItemState.ISSUED)) {
             return Optional.of("assembly.check-not-built");
         }
         if (!item.held() || !item.state().status().equals(ItemState.RELEASED)) {
             return Optional.of("assembly.item-not-here");
         }
-        MovementBlockReason obstacle = unfinishedAssemblyFinder
-                .among(AuthorisedAct.SELL, item.ref(), new ItemStateRun.Span(item.index(), item.index()))
+        MovementRefusalReason obstacle = unfinishedAssemblyFinder
+                .among(AuthorisableAct.SELL, item.ref(), new ItemStateRun.Span(item.index(), item.index()))
                 .get(item.index());
         if (obstacle == null) {
             return Optional.of("assembly.check-needless");

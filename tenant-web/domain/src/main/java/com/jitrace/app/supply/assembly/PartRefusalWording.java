@@ -2,7 +2,7 @@ package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.outcome.MovementRefusal;
-import com.jitrace.app.goods.recording.AssemblySnapshot;
+import com.jitrace.app.goods.recording.AssemblyItemAndPartsState;
 import com.jitrace.app.supply.hold.BlockedPartFinder;
 import com.jitrace.app.supply.hold.PartUsabilityCheck;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -20,14 +20,15 @@ import java.util.stream.Stream;
 /** Words what {@link BlockedPartFinder} has against the parts of a bench or a workshop. */
 record PartRefusalWording(BlockedPartFinder blocked, long now, String region) {
     /** Only a part's holder learns what is wrong with it. */
-    List<MovementRefusal> of(AssemblySnapshot bench) {
+    List<MovementRefusal> of(AssemblyItemAndPartsState bench) {
         List<MovementRefusal> refusals = new ArrayList<>();
         bench.parts().stream()
                 .filter(part -> part.held() && part.state().status().equals(ItemState.RELEASED))
-                .collect(Collectors.groupingBy(AssemblySnapshot.Piece::ref, LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(
+                        AssemblyItemAndPartsState.Piece::ref, LinkedHashMap::new, Collectors.toList()))
                 .forEach((ref, parts) -> {
                     IntSummaryStatistics indexes = parts.stream()
-                            .mapToInt(AssemblySnapshot.Piece::index)
+                            .mapToInt(AssemblyItemAndPartsState.Piece::index)
                             .summaryStatistics();
                     PartUsabilityCheck obstacles = blocked.obstacles(
                             parts.getFirst().productId(),
@@ -41,7 +42,7 @@ record PartRefusalWording(BlockedPartFinder blocked, long now, String region) {
                             new ItemStateRun(part.index(), part.index(), part.state()),
                             "assembly.blocked-inside")));
                 });
-        for (AssemblySnapshot.Counted some : bench.counted()) {
+        for (AssemblyItemAndPartsState.Counted some : bench.counted()) {
             if (blocked.isHeld(some.lot())) {
                 refusals.add(new MovementRefusal(some.lot(), "assembly.on-hold"));
             }

@@ -4,12 +4,12 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.supply.hold.BlockedPartFinder;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.chain.entry.AssembleStatement;
 import com.jitrace.chain.entry.AssemblyStatement;
 import com.jitrace.chain.entry.BatchItems;
@@ -17,7 +17,7 @@ import com.jitrace.chain.entry.DisassembleStatement;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.IndexRanges;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.LiftRecallStatement;
 import com.jitrace.chain.entry.RecallScope;
 import com.jitrace.chain.entry.ReceiveStatement;
@@ -85,13 +85,13 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
     /** The chain lifts a recall for one item only where that was recalled by its number. */
     RecallAfterSwap recall(
             BlockedPartFinder.Factory blockedPartsFactory, PartQueries partQueries, ReadModelQueries readModelQueries) {
-        List<RecallFlag> ofItem = readModelQueries.recalls(item.productId(), item.ref(), item.index());
+        List<CertifiedRecall> ofItem = readModelQueries.recalls(item.productId(), item.ref(), item.index());
         if (ofItem.isEmpty()) {
             return RecallAfterSwap.NONE;
         }
         Set<String> noticesOfPart =
                 readModelQueries.recalls(oldPart.productId(), oldPart.ref(), oldPart.index()).stream()
-                        .map(RecallFlag::doc)
+                        .map(CertifiedRecall::doc)
                         .filter(notice -> !notice.isEmpty())
                         .collect(Collectors.toSet());
         boolean becauseOfPart = ofItem.stream()
@@ -119,7 +119,7 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
                             .stream()
                             .flatMapToInt(run -> blocked.recalled(product, use.ref(), run).stream()
                                     .map(bit -> run.first() + bit))
-                            .anyMatch(index -> !new ItemName(use.ref(), index).equals(name(oldPart)));
+                            .anyMatch(index -> !new ItemReference(use.ref(), index).equals(name(oldPart)));
                 });
     }
 
@@ -155,8 +155,8 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
         return Optional.of(new MovementRefusal(part.code().value(), code));
     }
 
-    private static ItemName name(IssuedItem one) {
-        return new ItemName(one.ref(), one.index());
+    private static ItemReference name(IssuedItem one) {
+        return new ItemReference(one.ref(), one.index());
     }
 
     static EventGoods goods(IssuedItem one) {

@@ -15,7 +15,7 @@ import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.EventDetails;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -93,7 +93,7 @@ public class PartSwapRecorder {
                 .map(one -> new SelectionBrandShare(party, true, PartSwap.goods(one), Set.of(one.productId()), 1))
                 .toList();
         MovementRuleResult ruling = rules.judge(
-                brand, Movement.of(Movement.Procedure.ASSEMBLY, AuthorisedAct.ASSEMBLE, Optional.empty(), shares));
+                brand, Movement.of(Movement.Procedure.ASSEMBLY, AuthorisableAct.ASSEMBLE, Optional.empty(), shares));
         return unitOfWork.inDatabaseOf(brand, () -> {
             if (outbox.onTheirWay(List.of(), PENDING_ROWS_MAX).stream()
                     .flatMap(row -> row.statements().stream())
@@ -117,7 +117,7 @@ public class PartSwapRecorder {
                     outbox.add(
                             brand,
                             party.id(),
-                            AuthorisedAct.ASSEMBLE.written(),
+                            AuthorisableAct.ASSEMBLE.written(),
                             unitOfWork.user(),
                             swap.statements(
                                     party.id(), recall, EventDetails.none().withAt(unitOfWork.now()))),

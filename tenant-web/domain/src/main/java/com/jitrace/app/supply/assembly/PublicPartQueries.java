@@ -1,19 +1,19 @@
 package com.jitrace.app.supply.assembly;
 
-import com.jitrace.app.goods.lot.MaterialUnit;
+import com.jitrace.app.goods.lot.MaterialMeasureUnit;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.assembly.PublicPartView.BuiltIn;
 import com.jitrace.app.supply.assembly.PublicPartView.Condition;
 import com.jitrace.app.supply.assembly.PublicPartView.Maker;
 import com.jitrace.app.supply.hold.StandardHoldReasons;
 import com.jitrace.app.supply.part.PartMakerQueries;
-import com.jitrace.app.sync.readmodel.BatchQueries;
-import com.jitrace.app.sync.readmodel.BuiltInPartQueries;
+import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.InstalledPartQueries;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartOriginQueries;
 import com.jitrace.app.sync.readmodel.PartQueries;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
@@ -34,18 +34,18 @@ public class PublicPartQueries {
     private final Session session;
     private final BillOfMaterialRepository billOfMaterialRepository;
     private final PartQueries partQueries;
-    private final BatchQueries batchQueries;
+    private final BatchLotAndProductQueries batchLotAndProductQueries;
 
     @Inject
     PublicPartQueries(
             Session session,
             BillOfMaterialRepository billOfMaterialRepository,
             PartQueries partQueries,
-            BatchQueries batchQueries) {
+            BatchLotAndProductQueries batchLotAndProductQueries) {
         this.session = session;
         this.billOfMaterialRepository = billOfMaterialRepository;
         this.partQueries = partQueries;
-        this.batchQueries = batchQueries;
+        this.batchLotAndProductQueries = batchLotAndProductQueries;
     }
 
     /**
@@ -72,24 +72,24 @@ public class PublicPartQueries {
                 Sql.of("""
                 SELECT COALESCE(MAX(IF(h.reason = ? AND h.placed_by_name = 'JiTrace', 1, 2)), 0) FROM part_hold h WHERE h.lifted_at = 0
                   AND (h.scope = 'items' AND h.target = p.part_ref AND h.first_index <= p.part_last AND h.last_index >= p.part_first
-                    OR h.scope = 'lot' AND ?)""", StandardHoldReasons.CRITICAL_FAULT.stored(), BuiltInPartQueries.codedIsOfLot("h.target"));
+                    OR h.scope = 'lot' AND ?)""", StandardHoldReasons.CRITICAL_FAULT.stored(), InstalledPartQueries.codedIsOfLot("h.target"));
         return Sql.of(
                 """
                 SELECT l.part_id, p.part_last - p.part_first + 1 AS pieces, p.in_time AS since, p.in_time AS latest,
                   (?) AS makers, ? AS recalled, (?) AS held, l.unit, ? AS used
                 FROM (?) p JOIN bill_line l ON l.part_id = p.product_id AND ?""",
                 makers,
-                BuiltInPartQueries.CODED_IS_RECALLED,
+                InstalledPartQueries.CODED_IS_RECALLED,
                 held,
-                BuiltInPartQueries.CODED_WAS_USED,
-                BuiltInPartQueries.codedPartsIn(ref, index),
+                InstalledPartQueries.CODED_WAS_USED,
+                InstalledPartQueries.codedPartsIn(ref, index),
                 isShownLine(product));
     }
 
     /** Counted pieces are checked for those of their lot. */
     private static Sql counted(String product, String ref, int index) {
         Sql arrivals =
-                Sql.of("(?) v WHERE v.holder = k.holder AND v.lot = k.lot", BuiltInPartQueries.countedArrivals());
+                Sql.of("(?) v WHERE v.holder = k.holder AND v.lot = k.lot", InstalledPartQueries.countedArrivals());
         return Sql.of(
                 """
                 SELECT l.part_id, k.qty, (SELECT MIN(v.block_time) FROM ?), (SELECT MAX(v.block_time) FROM ?), 0, ?,
@@ -97,8 +97,8 @@ public class PublicPartQueries {
                 FROM (?) k JOIN bill_line l ON l.part_id = k.product_id AND ?""",
                 arrivals,
                 arrivals,
-                BuiltInPartQueries.COUNTED_IS_RECALLED,
-                BuiltInPartQueries.countedPartsIn(ref, index),
+                InstalledPartQueries.COUNTED_IS_RECALLED,
+                InstalledPartQueries.countedPartsIn(ref, index),
                 isShownLine(product));
     }
 
@@ -118,13 +118,13 @@ public class PublicPartQueries {
                 new BuiltIn(row.getLong("first_time"), row.getLong("last_time")),
                 Maker.of(row.getInt("all_makers")),
                 condition,
-                MaterialUnit.valueOf(row.getString("material_unit")),
+                MaterialMeasureUnit.valueOf(row.getString("material_unit")),
                 row.getBoolean("any_used"),
                 condition == Condition.HELD && row.getInt("hold") == HELD_BY_NOTICE);
     }
 
     /** The first few of each shown part number that have codes. */
-    public List<ItemName> withCodes(String product, String ref, int index, int eachMax) {
+    public List<ItemReference> withCodes(String product, String ref, int index, int eachMax) {
         Set<String> shown = billOfMaterialRepository.of(product).stream()
                 .flatMap(bill -> bill.lines().stream())
                 .filter(BillOfMaterialView.Line::shown)
@@ -132,14 +132,14 @@ public class PublicPartQueries {
                 .collect(Collectors.toSet());
         Map<String, List<PartQueries.CodedContent>> byPart =
                 partQueries.codedContents(ref, new ItemStateRun.Span(index, index)).stream()
-                        .collect(Collectors.groupingBy(some -> batchQueries
+                        .collect(Collectors.groupingBy(some -> batchLotAndProductQueries
                                 .findBatch(some.ref())
                                 .map(CertifiedBatch::productId)
                                 .orElse("")));
         return shown.stream()
                 .flatMap(part -> byPart.getOrDefault(part, List.of()).stream()
                         .flatMap(some -> IntStream.rangeClosed(some.first(), some.last())
-                                .mapToObj(one -> new ItemName(some.ref(), one)))
+                                .mapToObj(one -> new ItemReference(some.ref(), one)))
                         .limit(eachMax))
                 .toList();
     }

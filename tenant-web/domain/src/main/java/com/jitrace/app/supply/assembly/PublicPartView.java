@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.assembly;
 
-import com.jitrace.app.goods.lot.MaterialUnit;
+import com.jitrace.app.goods.lot.MaterialMeasureUnit;
 
 /**
  * What everyone may see of the parts of one part number in an item. It has no code, lot, serial number or supplier's name.
@@ -17,7 +17,7 @@ public record PublicPartView(
         BuiltIn builtIn,
         Maker maker,
         Condition condition,
-        MaterialUnit unit,
+        MaterialMeasureUnit unit,
         boolean used,
         boolean onSuppliersNotice) {
     /**
@@ -54,7 +54,7 @@ public record PublicPartView(
 
     /** New parts that are counted in pieces. */
     public PublicPartView(String name, long pieces, BuiltIn builtIn, Maker maker, Condition condition) {
-        this(name, pieces, builtIn, maker, condition, MaterialUnit.PIECE, false, false);
+        this(name, pieces, builtIn, maker, condition, MaterialMeasureUnit.PIECE, false, false);
     }
 
     public PublicPartView {

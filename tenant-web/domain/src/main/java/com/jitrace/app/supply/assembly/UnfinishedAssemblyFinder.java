@@ -1,15 +1,15 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.movement.rule.UnfinishedGoods;
-import com.jitrace.app.goods.outcome.MovementBlockReason;
-import com.jitrace.app.supply.hold.BlockedContentFinder;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
+import com.jitrace.app.supply.hold.ItemsWithBlockedPartsFinder;
 import com.jitrace.app.supply.part.TracingMode;
-import com.jitrace.app.sync.readmodel.BuiltInPartQueries;
-import com.jitrace.app.sync.readmodel.BuiltInPartQueries.ProductInside;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.InstalledPartQueries;
+import com.jitrace.app.sync.readmodel.InstalledPartQueries.ProductInside;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -33,8 +33,8 @@ public class UnfinishedAssemblyFinder implements UnfinishedGoods {
     private final Clock clock;
     private final AssemblyStepRepository assemblyStepRepository;
     private final BillOfMaterialRepository billOfMaterialRepository;
-    private final BlockedContentFinder.Factory blockedContentsFactory;
-    private final BuiltInPartQueries builtInPartQueries;
+    private final ItemsWithBlockedPartsFinder.Factory blockedContentsFactory;
+    private final InstalledPartQueries installedPartQueries;
 
     @Inject
     UnfinishedAssemblyFinder(
@@ -42,36 +42,36 @@ public class UnfinishedAssemblyFinder implements UnfinishedGoods {
             Clock clock,
             AssemblyStepRepository assemblyStepRepository,
             BillOfMaterialRepository billOfMaterialRepository,
-            BlockedContentFinder.Factory blockedContentsFactory,
-            BuiltInPartQueries builtInPartQueries) {
+            ItemsWithBlockedPartsFinder.Factory blockedContentsFactory,
+            InstalledPartQueries installedPartQueries) {
         this.readModelQueries = readModelQueries;
         this.clock = clock;
         this.assemblyStepRepository = assemblyStepRepository;
         this.billOfMaterialRepository = billOfMaterialRepository;
         this.blockedContentsFactory = blockedContentsFactory;
-        this.builtInPartQueries = builtInPartQueries;
+        this.installedPartQueries = installedPartQueries;
     }
 
     @Override
-    public Map<Integer, MovementBlockReason> among(AuthorisedAct act, String ref, ItemStateRun.Span items) {
+    public Map<Integer, MovementRefusalReason> among(AuthorisableAct act, String ref, ItemStateRun.Span items) {
         String product =
                 readModelQueries.batch(ref).map(CertifiedBatch::productId).orElse("");
         List<BillVersion> bills = versions(product);
         if (bills.isEmpty()) {
             return Map.of();
         }
-        Map<Integer, MovementBlockReason> found = ofMadeItems(ref, items);
+        Map<Integer, MovementRefusalReason> found = ofMadeItems(ref, items);
         List<Integer> incomplete = incomplete(bills, ref, items);
-        if (!incomplete.isEmpty() && act == AuthorisedAct.SHIP && isBuiltByPartners(product)) {
-            incomplete.forEach(index -> found.remove(index, MovementBlockReason.UNCHECKED));
+        if (!incomplete.isEmpty() && act == AuthorisableAct.SHIP && isBuiltByPartners(product)) {
+            incomplete.forEach(index -> found.remove(index, MovementRefusalReason.UNCHECKED));
         } else {
-            incomplete.forEach(index -> found.put(index, MovementBlockReason.INCOMPLETE));
+            incomplete.forEach(index -> found.put(index, MovementRefusalReason.INCOMPLETE));
         }
         return found;
     }
 
     private List<Integer> incomplete(List<BillVersion> bills, String ref, ItemStateRun.Span items) {
-        return builtInPartQueries.productsInside(ref, items).stream()
+        return installedPartQueries.productsInside(ref, items).stream()
                 .collect(Collectors.groupingBy(ProductInside::item))
                 .entrySet()
                 .stream()
@@ -89,17 +89,17 @@ public class UnfinishedAssemblyFinder implements UnfinishedGoods {
                                 || pieces.getOrDefault(line.part(), 0L) >= line.least());
     }
 
-    private Map<Integer, MovementBlockReason> ofMadeItems(String ref, ItemStateRun.Span items) {
+    private Map<Integer, MovementRefusalReason> ofMadeItems(String ref, ItemStateRun.Span items) {
         List<AssemblyStepRepository.Made> made = assemblyStepRepository.madeItems(ref, items.first(), items.last());
         BitSet blocked = made.isEmpty()
                 ? new BitSet()
                 : blockedContentsFactory.create(readModelQueries).among(ref, items);
-        Map<Integer, MovementBlockReason> found = new TreeMap<>();
+        Map<Integer, MovementRefusalReason> found = new TreeMap<>();
         for (AssemblyStepRepository.Made one : made) {
             if (blocked.get(one.item())) {
-                found.put(one.item(), MovementBlockReason.BLOCKED_PARTS);
+                found.put(one.item(), MovementRefusalReason.BLOCKED_PARTS);
             } else if (!one.checked()) {
-                found.put(one.item(), MovementBlockReason.UNCHECKED);
+                found.put(one.item(), MovementRefusalReason.UNCHECKED);
             }
         }
         return found;

@@ -39,21 +39,21 @@ public class AttachmentAccess {
 
     /** The own brand comes first. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.AUDITOR})
-    public List<AttachmentScope> scopes() {
+    public List<AttachmentTargetBrand> scopes() {
         SignedInUser who = unitOfWork.user();
         boolean ofBrand =
                 Stream.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR).anyMatch(who::has);
         return partnershipService.lasting(who.organisation()).stream()
                 .filter(party -> party.tenant().equals(party.organisation()) ? ofBrand : who.has(Role.SUPPLIER))
                 .map(this::scope)
-                .sorted(Comparator.comparing((AttachmentScope scope) -> !scope.isOwn())
-                        .thenComparing(AttachmentScope::brandName))
+                .sorted(Comparator.comparing((AttachmentTargetBrand scope) -> !scope.isOwn())
+                        .thenComparing(AttachmentTargetBrand::brandName))
                 .toList();
     }
 
     /** @param party the user's own party for that brand; "" for the own brand, or for a supplier's only customer */
-    Optional<AttachmentScope> find(String party) {
-        List<AttachmentScope> all = scopes();
+    Optional<AttachmentTargetBrand> find(String party) {
+        List<AttachmentTargetBrand> all = scopes();
         return all.stream()
                 .filter(scope -> party.isEmpty()
                         ? scope.isOwn() || all.size() == 1
@@ -62,16 +62,16 @@ public class AttachmentAccess {
     }
 
     /** For reading, whatever the user's role. */
-    Optional<AttachmentScope> forBrand(OrganisationId brand) {
+    Optional<AttachmentTargetBrand> forBrand(OrganisationId brand) {
         return partnershipService
                 .lasting(unitOfWork.user().organisation(), brand)
                 .map(this::scope);
     }
 
-    private AttachmentScope scope(Party party) {
+    private AttachmentTargetBrand scope(Party party) {
         AttachmentKinds kinds = new AttachmentKinds(
                 enabledPackCache.of(party.tenant()).own().file().files());
-        return new AttachmentScope(
+        return new AttachmentTargetBrand(
                 party,
                 organisationDirectory
                         .find(party.tenant())

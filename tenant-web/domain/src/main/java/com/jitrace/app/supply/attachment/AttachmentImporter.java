@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTable;
@@ -34,14 +34,22 @@ public class AttachmentImporter implements Importer {
     private static final String PARTY = "party";
     private static final String FILE_KIND = "kind";
     private static final List<ImportField> FIELDS = List.of(
-            ImportField.of("file", ColumnHeader.FILE, ColumnHeader.CERTIFICATE, ColumnHeader.PICTURES)
+            ImportField.of(
+                            "file",
+                            ColumnHeaderDictionary.FILE,
+                            ColumnHeaderDictionary.CERTIFICATE,
+                            ColumnHeaderDictionary.PICTURES)
                     .required(),
-            ImportField.of("kind", ColumnHeader.TYPE),
-            ImportField.of("code", ColumnHeader.CODE, ColumnHeader.SERIAL, ColumnHeader.OTHER_CODE),
-            ImportField.of("gtin", ColumnHeader.GTIN),
-            ImportField.of("lot", ColumnHeader.LOT),
-            ImportField.of("heat", ColumnHeader.HEAT),
-            ImportField.of("supplier", ColumnHeader.SUPPLIER));
+            ImportField.of("kind", ColumnHeaderDictionary.TYPE),
+            ImportField.of(
+                    "code",
+                    ColumnHeaderDictionary.CODE,
+                    ColumnHeaderDictionary.SERIAL,
+                    ColumnHeaderDictionary.OTHER_CODE),
+            ImportField.of("gtin", ColumnHeaderDictionary.GTIN),
+            ImportField.of("lot", ColumnHeaderDictionary.LOT),
+            ImportField.of("heat", ColumnHeaderDictionary.HEAT),
+            ImportField.of("supplier", ColumnHeaderDictionary.SUPPLIER));
 
     private final UnitOfWork unitOfWork;
     private final AttachmentAccess access;
@@ -98,7 +106,7 @@ public class AttachmentImporter implements Importer {
 
     @Override
     public Writer check(ImportFileCheck check) throws UnreadableTableException {
-        AttachmentScope scope = access.find(check.options().text(PARTY))
+        AttachmentTargetBrand scope = access.find(check.options().text(PARTY))
                 .orElseThrow(() -> new UnreadableTableException("attachment.no-brand"));
         UploadedZip archive = UploadedZip.of(
                 uploadedZipRepository, unitOfWork, check.options().text(UploadedZip.OPTION));
@@ -143,7 +151,7 @@ public class AttachmentImporter implements Importer {
                 row.text("supplier"));
     }
 
-    private static ImportRowChange describe(AttachmentScope scope, AttachmentPlan.Draft draft) {
+    private static ImportRowChange describe(AttachmentTargetBrand scope, AttachmentPlan.Draft draft) {
         AttachmentRequest request = draft.request();
         return ImportRowChange.of(AttachmentRow.describe(draft.subject(), request.lot()))
                 .with("kind", scope.kinds().label(draft.kind()))

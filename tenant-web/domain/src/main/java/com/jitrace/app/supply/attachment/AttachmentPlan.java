@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param drafts of the requests without a fault
  */
-record AttachmentPlan(AttachmentScope scope, List<Draft> drafts, List<FieldFault> faults) {
+record AttachmentPlan(AttachmentTargetBrand scope, List<Draft> drafts, List<FieldFault> faults) {
     /** @param isNew false if this subject has the file already, or gets it from an earlier request */
     record Draft(AttachmentRequest request, String kind, AttachmentSubject subject, boolean isNew) {}
 }

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.media.MediaFile;
 import com.jitrace.app.goods.media.MediaFileQueries;
-import com.jitrace.app.goods.selection.VisibleCodeReader;
+import com.jitrace.app.goods.selection.AccessCheckedCodeResolver;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 class AttachmentPlanner {
     private final UnitOfWork unitOfWork;
-    private final VisibleCodeReader visibleCodeReader;
+    private final AccessCheckedCodeResolver accessCheckedCodeResolver;
     private final AttachmentSubjectQueries attachmentSubjectQueries;
     private final ChainRulesVersion rules;
     private final MediaFileQueries mediaFileQueries;
@@ -33,20 +33,20 @@ class AttachmentPlanner {
     @Inject
     AttachmentPlanner(
             UnitOfWork unitOfWork,
-            VisibleCodeReader visibleCodeReader,
+            AccessCheckedCodeResolver accessCheckedCodeResolver,
             AttachmentSubjectQueries attachmentSubjectQueries,
             ChainRulesVersion rules,
             MediaFileQueries mediaFileQueries,
             AttachmentRepository attachmentRepository) {
         this.unitOfWork = unitOfWork;
-        this.visibleCodeReader = visibleCodeReader;
+        this.accessCheckedCodeResolver = accessCheckedCodeResolver;
         this.attachmentSubjectQueries = attachmentSubjectQueries;
         this.rules = rules;
         this.mediaFileQueries = mediaFileQueries;
         this.attachmentRepository = attachmentRepository;
     }
 
-    AttachmentPlan plan(AttachmentScope scope, List<AttachmentRequest> requests) {
+    AttachmentPlan plan(AttachmentTargetBrand scope, List<AttachmentRequest> requests) {
         if (!rules.haveNotes()) {
             return new AttachmentPlan(scope, List.of(), List.of(FieldFault.of("", "attachment.chain-too-old")));
         }
@@ -94,7 +94,7 @@ class AttachmentPlanner {
         });
     }
 
-    AttachmentPlan planCertificates(AttachmentScope own, List<AttachmentService.LateCertificate> certificates) {
+    AttachmentPlan planCertificates(AttachmentTargetBrand own, List<AttachmentService.LateCertificate> certificates) {
         if (!rules.haveNotes()) {
             return new AttachmentPlan(own, List.of(), List.of(FieldFault.of("", "attachment.chain-too-old")));
         }
@@ -141,12 +141,12 @@ class AttachmentPlanner {
     /** By the texts of their codes. */
     private Map<String, IssuedItem> items(List<AttachmentRequest> requests) {
         OrganisationId self = unitOfWork.user().organisation();
-        Map<String, Code> codes = visibleCodeReader.read(
+        Map<String, Code> codes = accessCheckedCodeResolver.read(
                 self,
                 requests.stream()
                         .flatMap(request -> request.codes().stream().limit(AttachmentRequest.CODES_MAX))
                         .toList());
-        Map<Code, IssuedItem> located = visibleCodeReader.locate(self, codes.values());
+        Map<Code, IssuedItem> located = accessCheckedCodeResolver.locate(self, codes.values());
         Map<String, IssuedItem> items = new HashMap<>();
         codes.forEach((text, code) -> Optional.ofNullable(located.get(code)).ifPresent(item -> items.put(text, item)));
         return items;

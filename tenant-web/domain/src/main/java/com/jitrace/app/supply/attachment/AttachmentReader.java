@@ -5,8 +5,8 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.part.PartRecordEntry;
-import com.jitrace.app.sync.projection.BatchOwnerRepository;
+import com.jitrace.app.supply.part.StoredPartRecord;
+import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.text.BilingualText;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -29,7 +29,7 @@ public class AttachmentReader {
     private final AttachmentAccess access;
     private final ItemAttachedFileQueries itemAttachedFileQueries;
     private final AttachmentSubjectQueries attachmentSubjectQueries;
-    private final BatchOwnerRepository batchOwnerRepository;
+    private final CodeBatchIssuerRepository codeBatchIssuerRepository;
     private final AttachmentRepository attachmentRepository;
 
     @Inject
@@ -38,13 +38,13 @@ public class AttachmentReader {
             AttachmentAccess access,
             ItemAttachedFileQueries itemAttachedFileQueries,
             AttachmentSubjectQueries attachmentSubjectQueries,
-            BatchOwnerRepository batchOwnerRepository,
+            CodeBatchIssuerRepository codeBatchIssuerRepository,
             AttachmentRepository attachmentRepository) {
         this.unitOfWork = unitOfWork;
         this.access = access;
         this.itemAttachedFileQueries = itemAttachedFileQueries;
         this.attachmentSubjectQueries = attachmentSubjectQueries;
-        this.batchOwnerRepository = batchOwnerRepository;
+        this.codeBatchIssuerRepository = codeBatchIssuerRepository;
         this.attachmentRepository = attachmentRepository;
     }
 
@@ -73,7 +73,7 @@ public class AttachmentReader {
     }
 
     /** Another party's item does not tell a partner its lot or heat. */
-    private List<FileAttachment> visible(AttachmentScope scope, String ref, ItemStateRun.Span items) {
+    private List<FileAttachment> visible(AttachmentTargetBrand scope, String ref, ItemStateRun.Span items) {
         if (!scope.isOwn()
                 && attachmentSubjectQueries
                         .madeBy(scope.party().id(), ref, List.of(items))
@@ -93,16 +93,16 @@ public class AttachmentReader {
     }
 
     /** What the own brand holds for one of its items: the certificate of its record, and its attachments. */
-    public List<ItemFile> held(String ref, int index, List<PartRecordEntry> records) {
+    public List<ItemFile> held(String ref, int index, List<StoredPartRecord> records) {
         return scope(ref)
-                .filter(AttachmentScope::isOwn)
+                .filter(AttachmentTargetBrand::isOwn)
                 .map(scope -> unitOfWork.readDatabaseOf(
                         scope.brand(), () -> held(scope, ref, new ItemStateRun.Span(index, index), records)))
                 .orElse(List.of());
     }
 
     private List<ItemFile> held(
-            AttachmentScope scope, String ref, ItemStateRun.Span item, List<PartRecordEntry> records) {
+            AttachmentTargetBrand scope, String ref, ItemStateRun.Span item, List<StoredPartRecord> records) {
         return Stream.concat(
                         itemAttachedFileQueries.held(records).stream()
                                 .map(hash -> new ItemFile(BilingualText.of("part.conformity"), hash)),
@@ -118,16 +118,16 @@ public class AttachmentReader {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public Map<String, String> makers() {
         return access.find("")
-                .filter(AttachmentScope::isOwn)
+                .filter(AttachmentTargetBrand::isOwn)
                 .map(scope -> unitOfWork.readDatabaseOf(scope.brand(), () -> attachmentSubjectQueries.makers(scope)))
                 .orElse(Map.of());
     }
 
-    private Optional<AttachmentScope> scope(String ref) {
-        return batchOwnerRepository.owner(ref).flatMap(access::forBrand);
+    private Optional<AttachmentTargetBrand> scope(String ref) {
+        return codeBatchIssuerRepository.owner(ref).flatMap(access::forBrand);
     }
 
-    private List<AttachmentRow> rows(AttachmentScope scope, List<FileAttachment> attachments) {
+    private List<AttachmentRow> rows(AttachmentTargetBrand scope, List<FileAttachment> attachments) {
         Map<String, String> names = new HashMap<>();
         UnaryOperator<String> name =
                 party -> names.computeIfAbsent(party, first -> attachmentSubjectQueries.name(scope, party));

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.attachment;
 
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.feature.FeatureUsageProbe;
+import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
@@ -183,7 +183,7 @@ class AttachmentRepository {
                 .execute(session);
     }
 
-    static FeatureUse featureUse() {
-        return new FeatureUse(Feature.ATTACHMENTS, "SELECT 1 FROM attachment");
+    static FeatureUsageProbe featureUse() {
+        return new FeatureUsageProbe(OptionalBrandFeature.ATTACHMENTS, "SELECT 1 FROM attachment");
     }
 }

@@ -2,9 +2,9 @@ package com.jitrace.app.supply.attachment;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.feature.FeatureUsageProbe;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.part.PartRecordEntry;
+import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.table.SaveResult;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -48,7 +48,7 @@ public class AttachmentService {
     }
 
     /** A certificate for the parts of a record. */
-    public record LateCertificate(PartRecordEntry record, String file, String name) {}
+    public record LateCertificate(StoredPartRecord record, String file, String name) {}
 
     /** The caller has found the records in the brand's own database, and knows that they lack these files. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
@@ -64,7 +64,7 @@ public class AttachmentService {
     }
 
     @Produces
-    static FeatureUse useOfAttachment() {
+    static FeatureUsageProbe useOfAttachment() {
         return AttachmentRepository.featureUse();
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.attachment;
 
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.supply.part.PartRecordEntry;
+import com.jitrace.app.supply.part.StoredPartRecord;
 import java.util.Locale;
 
 /** What a file belongs to. */
@@ -37,7 +37,7 @@ public sealed interface AttachmentSubject {
         }
 
         /** The record of several pieces may have their lot's number as its serial. */
-        static Heat of(PartRecordEntry record) {
+        static Heat of(StoredPartRecord record) {
             return new Heat(
                     record.authorParty(),
                     record.lot().isEmpty() && record.last() > record.first() ? record.serial() : record.lot());

@@ -3,12 +3,12 @@ package com.jitrace.app.supply.attachment;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
-import com.jitrace.app.supply.part.PartRecord;
+import com.jitrace.app.supply.part.PartMeasurementRecord;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportTable;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -39,7 +39,7 @@ final class AttachmentSubjectFinder {
         }
     }
 
-    private final AttachmentScope scope;
+    private final AttachmentTargetBrand scope;
     private final Map<String, IssuedItem> items;
     private final AttachmentSubjectQueries attachmentSubjectQueries;
     private final Map<String, BitSet> madeByPartner = new HashMap<>();
@@ -49,7 +49,9 @@ final class AttachmentSubjectFinder {
 
     /** @param items by the texts of their codes */
     AttachmentSubjectFinder(
-            AttachmentScope scope, Map<String, IssuedItem> items, AttachmentSubjectQueries attachmentSubjectQueries) {
+            AttachmentTargetBrand scope,
+            Map<String, IssuedItem> items,
+            AttachmentSubjectQueries attachmentSubjectQueries) {
         this.scope = scope;
         this.items = items;
         this.attachmentSubjectQueries = attachmentSubjectQueries;
@@ -72,7 +74,7 @@ final class AttachmentSubjectFinder {
         boolean ofSupplier = !request.supplier().isEmpty()
                 || (!scope.isOwn()
                         && authorisations.stream()
-                                .noneMatch(one -> one.acts().contains(AuthorisedAct.RELEASE.written())));
+                                .noneMatch(one -> one.acts().contains(AuthorisableAct.RELEASE.written())));
         return List.of(
                 ofSupplier ? heat("lot", request.lot(), request.supplier()) : lot(request.lot(), request.gtin()));
     }
@@ -126,7 +128,7 @@ final class AttachmentSubjectFinder {
                         .filter(lot -> gtin.isEmpty() || attachmentSubjectQueries.hasGtin(lot, gtin))
                         .filter(lot -> scope.isOwn()
                                 || authorisations.stream()
-                                        .anyMatch(one -> one.acts().contains(AuthorisedAct.RELEASE.written())
+                                        .anyMatch(one -> one.acts().contains(AuthorisableAct.RELEASE.written())
                                                 && one.covers(lot.productId())))
                         .toList();
         if (lots.size() != 1) {
@@ -140,8 +142,8 @@ final class AttachmentSubjectFinder {
     private AttachmentSubject heat(String field, String number, String supplier) throws NotFound {
         AttachmentSubject.Heat heat = new AttachmentSubject.Heat(
                 scope.isOwn() ? maker(number, supplier) : scope.party().id(), number);
-        if (heat.number().isEmpty() || heat.number().length() > PartRecord.SERIAL_CHARACTERS_MAX) {
-            throw new NotFound(field, "attachment.heat-form", PartRecord.SERIAL_CHARACTERS_MAX);
+        if (heat.number().isEmpty() || heat.number().length() > PartMeasurementRecord.SERIAL_CHARACTERS_MAX) {
+            throw new NotFound(field, "attachment.heat-form", PartMeasurementRecord.SERIAL_CHARACTERS_MAX);
         } else if (ImportTable.isShortened(number)) {
             throw new NotFound(field, "lots.shortened", number);
         }

@@ -10,7 +10,7 @@ import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.JourneyGrouper;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 class AttachmentSubjectQueries {
     private static final Set<String> MAKING =
-            Set.of(AuthorisedAct.COMMISSION.written(), AuthorisedAct.RELEASE.written());
+            Set.of(AuthorisableAct.COMMISSION.written(), AuthorisableAct.RELEASE.written());
 
     private final ReadModelQueries readModelQueries;
     private final LotRepository lotRepository;
@@ -95,10 +95,10 @@ class AttachmentSubjectQueries {
     }
 
     /** The names of the brand and of all who ever might register its parts, by their parties. */
-    Map<String, String> makers(AttachmentScope own) {
+    Map<String, String> makers(AttachmentTargetBrand own) {
         Map<String, String> names = new LinkedHashMap<>();
         readModelQueries.authorisations().stream()
-                .filter(one -> one.acts().contains(AuthorisedAct.COMMISSION.written()))
+                .filter(one -> one.acts().contains(AuthorisableAct.COMMISSION.written()))
                 .map(CertifiedAuthorisation::toParty)
                 .distinct()
                 .forEach(party -> partnershipRepository.nameOf(party).ifPresent(name -> names.put(party, name)));
@@ -117,7 +117,7 @@ class AttachmentSubjectQueries {
     }
 
     /** A party's name as the reader may know it; "" if it is unknown. */
-    String name(AttachmentScope reader, String party) {
+    String name(AttachmentTargetBrand reader, String party) {
         return reader.isOwn() && party.equals(reader.party().id())
                 ? reader.brandName()
                 : partnershipRepository.nameOf(party).orElse("");

@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.table.SaveResult;
-import com.jitrace.chain.entry.NoteStatement;
+import com.jitrace.chain.entry.DocumentCommitmentStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ class AttachmentWriter {
 
     /** Stores all new attachments of a plan, or none. The submissions are the brand's, so a partner is not told them. */
     SaveResult write(AttachmentPlan plan) {
-        AttachmentScope scope = plan.scope();
+        AttachmentTargetBrand scope = plan.scope();
         List<FileAttachment> added = plan.drafts().stream()
                 .filter(AttachmentPlan.Draft::isNew)
                 .map(draft -> attachment(scope, draft))
@@ -65,7 +65,9 @@ class AttachmentWriter {
                         signer,
                         "attachment",
                         unitOfWork.user(),
-                        some.stream().map(one -> new NoteStatement(one.id())).toList()));
+                        some.stream()
+                                .map(one -> new DocumentCommitmentStatement(one.id()))
+                                .toList()));
                 attachmentRepository.add(some, rows.getLast());
             }
             return rows;
@@ -77,7 +79,7 @@ class AttachmentWriter {
                 scope.isOwn() ? submissions : List.of());
     }
 
-    private FileAttachment attachment(AttachmentScope scope, AttachmentPlan.Draft draft) {
+    private FileAttachment attachment(AttachmentTargetBrand scope, AttachmentPlan.Draft draft) {
         String name = UploadedZip.withoutFolders(draft.request().name())
                 .codePoints()
                 .filter(c -> !Character.isISOControl(c) && Character.getType(c) != Character.SURROGATE)

@@ -3,8 +3,8 @@ package com.jitrace.app.supply.attachment;
 import com.jitrace.app.goods.context.AttachedFileFacts;
 import com.jitrace.app.goods.media.MediaFile;
 import com.jitrace.app.goods.media.MediaFileQueries;
-import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.supply.part.PartRepository;
+import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.spi.packfile.PackFile;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -34,7 +34,7 @@ public class ItemAttachedFileQueries implements AttachedFileFacts {
 
     @Override
     public OfItems of(PackFile rules, String ref, ItemStateRun.Span items) {
-        List<PartRecordEntry> records = records(ref, items);
+        List<StoredPartRecord> records = records(ref, items);
         Set<String> held = held(records);
         return new ItemAttachedFiles(
                 attachmentRepository,
@@ -47,7 +47,7 @@ public class ItemAttachedFileQueries implements AttachedFileFacts {
 
     /** Those on any of these items, their heats or these lots, newest first. */
     List<FileAttachment> attachments(
-            String ref, ItemStateRun.Span items, List<PartRecordEntry> records, Set<String> lots) {
+            String ref, ItemStateRun.Span items, List<StoredPartRecord> records, Set<String> lots) {
         ItemAttachedFiles all = new ItemAttachedFiles(
                 attachmentRepository, new AttachmentKinds(List.of()), ref, items, records, record -> false);
         return newestFirst(
@@ -64,7 +64,7 @@ public class ItemAttachedFileQueries implements AttachedFileFacts {
     }
 
     /** Whether this file is or was attached to the record's parts. */
-    public boolean isAttached(String file, PartRecordEntry record) {
+    public boolean isAttached(String file, StoredPartRecord record) {
         AttachmentSubject items = new AttachmentSubject.Items(record.ref(), record.first(), record.last());
         return attachmentRepository.ofFiles(Set.of(file)).stream()
                 .anyMatch(one -> one.subject().overlaps(items));
@@ -86,14 +86,14 @@ public class ItemAttachedFileQueries implements AttachedFileFacts {
                 .toList();
     }
 
-    List<PartRecordEntry> records(String ref, ItemStateRun.Span items) {
+    List<StoredPartRecord> records(String ref, ItemStateRun.Span items) {
         return partRepository.records(ref, items.first(), items.last()).stream()
                 .filter(record -> !partRepository.isRefused(record))
                 .toList();
     }
 
     /** The certificates of these records that are here, and not only named. */
-    Set<String> held(List<PartRecordEntry> records) {
+    Set<String> held(List<StoredPartRecord> records) {
         return mediaFileQueries
                 .findAll(records.stream()
                         .map(ItemAttachedFileQueries::certificate)
@@ -105,7 +105,7 @@ public class ItemAttachedFileQueries implements AttachedFileFacts {
                 .collect(Collectors.toSet());
     }
 
-    static String certificate(PartRecordEntry record) {
+    static String certificate(StoredPartRecord record) {
         return record.content().optionalText("certificate").orElse("");
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.attachment;
 
 import com.jitrace.app.goods.context.AttachedFileFacts;
-import com.jitrace.app.supply.part.PartRecordEntry;
+import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -31,8 +31,8 @@ final class ItemAttachedFiles implements AttachedFileFacts.OfItems {
             AttachmentKinds kinds,
             String ref,
             ItemStateRun.Span items,
-            List<PartRecordEntry> records,
-            Predicate<PartRecordEntry> isCertified) {
+            List<StoredPartRecord> records,
+            Predicate<StoredPartRecord> isCertified) {
         this.repository = repository;
         this.kinds = kinds;
         attachedFrom.put(0, new ArrayList<>());
@@ -47,7 +47,7 @@ final class ItemAttachedFiles implements AttachedFileFacts.OfItems {
                                 .toList())
                         .stream()
                         .collect(Collectors.groupingBy(FileAttachment::subject));
-        for (PartRecordEntry record : records) {
+        for (StoredPartRecord record : records) {
             add(record.first(), record.last(), byHeat.getOrDefault(AttachmentSubject.Heat.of(record), List.of()));
             if (isCertified.test(record)) {
                 certified.set(record.first(), record.last() + 1);

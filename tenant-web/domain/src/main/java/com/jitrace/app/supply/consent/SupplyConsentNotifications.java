@@ -27,8 +27,8 @@ class SupplyConsentNotifications {
                                 .partyById(change.party())
                                 .map(supplier -> message(change, senders(maker, supplier.organisation()))))
                 .on(
-                        SupplyRecalledEvent.TYPE,
-                        SupplyRecalledEvent.class,
+                        CustomerRecalledSuppliedItemsEvent.TYPE,
+                        CustomerRecalledSuppliedItemsEvent.class,
                         recall -> toMaker("supply.customer-recalled", recall.summary()));
     }
 

@@ -2,8 +2,8 @@ package com.jitrace.app.supply.consent;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.approval.ApprovalQuestion;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
+import com.jitrace.app.organisation.approval.ApprovalRequestContent;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.consent.SupplyConsent.SupplyConsentState;
@@ -38,7 +38,7 @@ public class SupplyConsentService {
     private final UnitOfWork unitOfWork;
     private final SupplyConsentRepository consents;
     private final SupplyNameService names;
-    private final SupplyDecisionService decisions;
+    private final SupplyConsentDecisionService supplyConsentDecisionService;
     private final ApprovalService approvalService;
 
     @Inject
@@ -46,12 +46,12 @@ public class SupplyConsentService {
             UnitOfWork unitOfWork,
             SupplyConsentRepository consents,
             SupplyNameService names,
-            SupplyDecisionService decisions,
+            SupplyConsentDecisionService supplyConsentDecisionService,
             ApprovalService approvalService) {
         this.unitOfWork = unitOfWork;
         this.consents = consents;
         this.names = names;
-        this.decisions = decisions;
+        this.supplyConsentDecisionService = supplyConsentDecisionService;
         this.approvalService = approvalService;
     }
 
@@ -86,7 +86,7 @@ public class SupplyConsentService {
     public boolean end(String id) {
         Optional<ListedConsent> found = find(id);
         found.ifPresent(one -> unitOfWork.inTransaction(() -> {
-            decisions.end(id, one.names().summary(), one.awaitsVoiding());
+            supplyConsentDecisionService.end(id, one.names().summary(), one.awaitsVoiding());
             return true;
         }));
         return found.isPresent();
@@ -99,8 +99,8 @@ public class SupplyConsentService {
 
     private Outcome ask(ListedConsent found, String kind) {
         String id = found.consent().getId();
-        ApprovalQuestion question =
-                new ApprovalQuestion(kind, found.names().summary(), CanonicalJson.EMPTY.with(CONSENT, id));
+        ApprovalRequestContent question =
+                new ApprovalRequestContent(kind, found.names().summary(), CanonicalJson.EMPTY.with(CONSENT, id));
         return new Asked(waitingRequest(found.consent())
                 .filter(request -> request.kind().equals(kind))
                 .orElseGet(() -> unitOfWork.inTransaction(() -> {

@@ -12,11 +12,11 @@ import java.util.Set;
 class SupplyGrantApproval implements ApprovalHandler.WithRepositories {
     static final String KIND = "supply.allow";
 
-    private final SupplyDecisionService decisions;
+    private final SupplyConsentDecisionService supplyConsentDecisionService;
 
     @Inject
-    SupplyGrantApproval(SupplyDecisionService decisions) {
-        this.decisions = decisions;
+    SupplyGrantApproval(SupplyConsentDecisionService supplyConsentDecisionService) {
+        this.supplyConsentDecisionService = supplyConsentDecisionService;
     }
 
     @Override
@@ -31,6 +31,6 @@ class SupplyGrantApproval implements ApprovalHandler.WithRepositories {
 
     @Override
     public Execution execute(ApprovalRequest request) {
-        return decisions.allow(request);
+        return supplyConsentDecisionService.allow(request);
     }
 }

@@ -12,11 +12,11 @@ import java.util.Set;
 class SupplyVoidingApproval implements ApprovalHandler.WithRepositories {
     static final String KIND = "supply.void";
 
-    private final SupplyDecisionService decisions;
+    private final SupplyConsentDecisionService supplyConsentDecisionService;
 
     @Inject
-    SupplyVoidingApproval(SupplyDecisionService decisions) {
-        this.decisions = decisions;
+    SupplyVoidingApproval(SupplyConsentDecisionService supplyConsentDecisionService) {
+        this.supplyConsentDecisionService = supplyConsentDecisionService;
     }
 
     @Override
@@ -31,6 +31,6 @@ class SupplyVoidingApproval implements ApprovalHandler.WithRepositories {
 
     @Override
     public Execution execute(ApprovalRequest request) {
-        return decisions.voidSupply(request);
+        return supplyConsentDecisionService.voidSupply(request);
     }
 }

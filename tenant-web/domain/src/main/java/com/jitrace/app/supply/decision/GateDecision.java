@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.decision;
 
-import com.jitrace.app.supply.gate.GatePartNumbers;
+import com.jitrace.app.supply.gate.GatePartNumberCoverage;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -32,7 +32,7 @@ public record GateDecision(GateVerdictKind decision, List<GateRefusalReason> rea
     }
 
     /** The decision from the known facts, before any measurement. */
-    public static GateDecision of(GateScanFacts facts, GatePartNumbers expected) {
+    public static GateDecision of(GateScanFacts facts, GatePartNumberCoverage expected) {
         if (facts instanceof GateScanFacts.Known known) {
             return because(reasons(known, expected));
         }
@@ -44,7 +44,7 @@ public record GateDecision(GateVerdictKind decision, List<GateRefusalReason> rea
                                 : GateRefusalReason.UNKNOWN));
     }
 
-    private static Set<GateRefusalReason> reasons(GateScanFacts.Known known, GatePartNumbers expected) {
+    private static Set<GateRefusalReason> reasons(GateScanFacts.Known known, GatePartNumberCoverage expected) {
         Set<GateRefusalReason> reasons = EnumSet.noneOf(GateRefusalReason.class);
         switch (known.where()) {
             case ENDED -> reasons.add(GateRefusalReason.CANCELLED);
@@ -133,11 +133,11 @@ public record GateDecision(GateVerdictKind decision, List<GateRefusalReason> rea
     }
 
     /** Where it leaves the part. */
-    public PartState state() {
+    public GatePartStatus state() {
         if (isAccepted()) {
-            return PartState.IN;
+            return GatePartStatus.IN;
         }
-        return reasons.contains(GateRefusalReason.TO_FETCH) ? PartState.FETCH : PartState.ASIDE;
+        return reasons.contains(GateRefusalReason.TO_FETCH) ? GatePartStatus.FETCH : GatePartStatus.ASIDE;
     }
 
     /** Whether its entries on the chain change custody. */

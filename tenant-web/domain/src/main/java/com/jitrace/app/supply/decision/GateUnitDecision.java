@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.decision;
 
-import com.jitrace.app.supply.gate.GatePartNumbers;
+import com.jitrace.app.supply.gate.GatePartNumberCoverage;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -19,7 +19,7 @@ public record GateUnitDecision(GateDecision decision, List<GatePartUnit.FaultyRa
         troubles = List.copyOf(troubles);
     }
 
-    public static GateUnitDecision of(ScannedUnitFacts unit, GatePartNumbers expected) {
+    public static GateUnitDecision of(ScannedUnitFacts unit, GatePartNumberCoverage expected) {
         Optional<GateRefusalReason> own = own(unit);
         if (own.isPresent()) {
             return new GateUnitDecision(GateDecision.because(List.of(own.get())), List.of());

@@ -7,7 +7,7 @@ import com.jitrace.app.goods.media.MediaFileQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.part.PartRepository;
-import com.jitrace.app.sync.document.DocumentRepository;
+import com.jitrace.app.sync.document.ChainReferencedDocumentRepository;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -60,7 +60,7 @@ class DossierDocumentCollector {
 
     private final Databases databases;
     private final MediaFileFinder mediaFileFinder;
-    private final DocumentRepository documentRepository;
+    private final ChainReferencedDocumentRepository chainReferencedDocumentRepository;
     private final MediaFileQueries mediaFileQueries;
     private final PartRepository partRepository;
 
@@ -68,12 +68,12 @@ class DossierDocumentCollector {
     DossierDocumentCollector(
             Databases databases,
             MediaFileFinder mediaFileFinder,
-            DocumentRepository documentRepository,
+            ChainReferencedDocumentRepository chainReferencedDocumentRepository,
             MediaFileQueries mediaFileQueries,
             PartRepository partRepository) {
         this.databases = databases;
         this.mediaFileFinder = mediaFileFinder;
-        this.documentRepository = documentRepository;
+        this.chainReferencedDocumentRepository = chainReferencedDocumentRepository;
         this.mediaFileQueries = mediaFileQueries;
         this.partRepository = partRepository;
     }
@@ -112,7 +112,7 @@ class DossierDocumentCollector {
         while (!open.isEmpty()) {
             String hash = open.remove();
             if (seen.add(hash)) {
-                Optional<CanonicalJson> document = documentRepository
+                Optional<CanonicalJson> document = chainReferencedDocumentRepository
                         .document(hash)
                         .or(() -> partRepository
                                 .specificationOf(hash)

@@ -7,12 +7,12 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.attachment.FileAttachment;
-import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.supply.part.PartRepository;
+import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.supply.trace.Trace;
 import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
-import com.jitrace.app.sync.document.CommittedStep;
+import com.jitrace.app.sync.document.StepValueCommitments;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.chain.checkpoint.CheckpointCertificate;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -143,7 +143,7 @@ class DossierWriter {
     /** The documents of the own steps among these commitments; only the brand and a step's author have them. */
     private List<CanonicalJson> sealedSteps(SortedSet<String> commitments) {
         return commitmentOpeningRepository.findAll(commitments).stream()
-                .flatMap(opening -> CommittedStep.of(opening).stream())
+                .flatMap(opening -> StepValueCommitments.of(opening).stream())
                 .flatMap(step -> Stream.concat(Stream.of(step.list()), step.values().stream()))
                 .toList();
     }
@@ -165,7 +165,7 @@ class DossierWriter {
                         .stream())
                 .filter(record -> named.contains(record.commitment()))
                 .collect(Collectors.toMap(
-                        PartRecordEntry::commitment, PartRecordEntry::opening, (a, b) -> a, java.util.TreeMap::new))
+                        StoredPartRecord::commitment, StoredPartRecord::opening, (a, b) -> a, java.util.TreeMap::new))
                 .values()
                 .stream()
                 .toList();

@@ -4,11 +4,11 @@ import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
+import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -25,7 +25,7 @@ public final class BlockedPartFinder {
 
     private final ReadModelQueries readModelQueries;
     private final Map<String, LotDates> lotDays = new HashMap<>();
-    private final List<RecallFlag> recalls;
+    private final List<CertifiedRecall> recalls;
     private final PartQueries partQueries;
     private final LotRepository lotRepository;
     private final PartHoldRepository partHoldRepository;
@@ -55,7 +55,7 @@ public final class BlockedPartFinder {
     public PartUsabilityCheck obstacles(String product, String ref, ItemStateRun.Span items, long now, String region) {
         return new PartUsabilityCheck(
                 this,
-                new BlockedContentFinder(partQueries, readModelQueries, this).inside(ref, items),
+                new ItemsWithBlockedPartsFinder(partQueries, readModelQueries, this).inside(ref, items),
                 product,
                 ref,
                 now,
@@ -80,7 +80,7 @@ public final class BlockedPartFinder {
     public boolean mayConcern(String product, String ref) {
         return !holds(ref).isEmpty()
                 || recalls.stream()
-                        .map(RecallFlag::target)
+                        .map(CertifiedRecall::target)
                         .anyMatch(one -> Set.of("lot", "unit").contains(one.scope())
                                 || one.target().equals(ref)
                                 || one.target().equals(product));

@@ -26,7 +26,7 @@ public final class PartUsabilityCheck {
     private record OfRun(BitSet recalled, BitSet held) {}
 
     private final BlockedPartFinder blocked;
-    private final BlockedContentFinder.Found contents;
+    private final ItemsWithBlockedPartsFinder.Found contents;
     private final String product;
     private final String ref;
     private final long now;
@@ -35,7 +35,7 @@ public final class PartUsabilityCheck {
 
     PartUsabilityCheck(
             BlockedPartFinder blocked,
-            BlockedContentFinder.Found contents,
+            ItemsWithBlockedPartsFinder.Found contents,
             String product,
             String ref,
             long now,

@@ -2,21 +2,21 @@ package com.jitrace.app.supply.link;
 
 import com.jitrace.app.goods.adoption.SerialListOptions;
 import com.jitrace.app.goods.adoption.SupplierLabelAdopter;
-import com.jitrace.app.goods.code.CodeRevealService;
 import com.jitrace.app.goods.code.IssuedBatch;
+import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.store.SerialIndex;
-import com.jitrace.app.goods.supplied.SuppliedItemMapping;
+import com.jitrace.app.goods.supplied.StandInItemMapping;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.supply.hold.BlockedContentFinder;
-import com.jitrace.app.supply.part.PartRecord;
-import com.jitrace.app.supply.part.PartRecordEntry;
+import com.jitrace.app.supply.hold.ItemsWithBlockedPartsFinder;
+import com.jitrace.app.supply.part.PartMeasurementRecord;
 import com.jitrace.app.supply.part.PartRepository;
-import com.jitrace.app.supply.registration.StandInRegistrar.MakersData;
+import com.jitrace.app.supply.part.StoredPartRecord;
+import com.jitrace.app.supply.registration.SuppliedItemStandInRegistrar.MakersData;
 import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -36,27 +36,27 @@ class SupplierItemReader {
     private static final int ITEMS_PER_QUERY_MAX = PartRepository.ROWS_MAX / 4;
 
     private final Databases databases;
-    private final CodeRevealService codeRevealService;
+    private final ItemCodeAccessService itemCodeAccessService;
     private final SerialIndex serials;
     private final ReadModelQueries readModelQueries;
     private final LotRepository lotRepository;
-    private final SupplyOriginService origins;
-    private final BlockedContentFinder.Factory blockedContentsFactory;
+    private final StandInOriginService standInOriginService;
+    private final ItemsWithBlockedPartsFinder.Factory blockedContentsFactory;
     private final PartRepository partRepository;
 
     @Inject
     SupplierItemReader(
             Databases databases,
-            CodeRevealService codeRevealService,
+            ItemCodeAccessService itemCodeAccessService,
             SerialIndex serials,
             ReadModelQueries readModelQueries,
             LotRepository lotRepository,
-            SupplyOriginService origins,
-            BlockedContentFinder.Factory blockedContentsFactory,
+            StandInOriginService standInOriginService,
+            ItemsWithBlockedPartsFinder.Factory blockedContentsFactory,
             PartRepository partRepository) {
-        this.origins = origins;
+        this.standInOriginService = standInOriginService;
         this.databases = databases;
-        this.codeRevealService = codeRevealService;
+        this.itemCodeAccessService = itemCodeAccessService;
         this.serials = serials;
         this.readModelQueries = readModelQueries;
         this.lotRepository = lotRepository;
@@ -65,7 +65,7 @@ class SupplierItemReader {
     }
 
     IssuedBatch batch(String ref) {
-        return codeRevealService.findBatch(ref).orElseThrow();
+        return itemCodeAccessService.findBatch(ref).orElseThrow();
     }
 
     /** Bought goods that are sold on keep their maker's. */
@@ -96,10 +96,10 @@ class SupplierItemReader {
     }
 
     /** Only with their makers' consent, and once their sale is final, which proves that the sender had them. */
-    SupplierLabelAdopter.ForeignLabels labels(OrganisationId customer, SuppliedItemMapping pairs) {
+    SupplierLabelAdopter.ForeignLabels labels(OrganisationId customer, StandInItemMapping pairs) {
         // the labels of bought goods are their first maker's, so each brand that had them logs the read
-        CodeRevealService.RevealedCodes codes = origins.withOriginals(pairs.ref()).stream()
-                .map(batch -> codeRevealService.openForCustomer(
+        ItemCodeAccessService.RevealedCodes codes = standInOriginService.withOriginals(pairs.ref()).stream()
+                .map(batch -> itemCodeAccessService.openForCustomer(
                         customer, batch.ref(), pairs.items().count()))
                 .toList()
                 .getFirst();
@@ -124,7 +124,7 @@ class SupplierItemReader {
     }
 
     /** In the order of the stand-ins. */
-    List<MakersData> data(SuppliedItemMapping pairs) {
+    List<MakersData> data(StandInItemMapping pairs) {
         return databases.inTransaction(batch(pairs.ref()).brand(), () -> {
             List<MakersData> all = new ArrayList<>();
             for (IndexRanges.Range range : pairs.items().ranges()) {
@@ -145,9 +145,10 @@ class SupplierItemReader {
                     new MakersData(
                             "", lotRepository.label(run.state().lot()).orElse(""), "", new MeasuredValues(Map.of()))));
         }
-        for (PartRecordEntry stored : partRepository.records(ref, first, last)) {
+        for (StoredPartRecord stored : partRepository.records(ref, first, last)) {
             if (!partRepository.isRefused(stored)) {
-                PartRecord open = PartRecord.read(stored.content(), Map.of()).record();
+                PartMeasurementRecord open =
+                        PartMeasurementRecord.read(stored.content(), Map.of()).record();
                 all.subList(Math.max(first, stored.first()) - first, Math.min(last, stored.last()) - first + 1)
                         .replaceAll(plain -> new MakersData(
                                 open.serial(),

@@ -3,16 +3,16 @@ package com.jitrace.app.supply.link;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.ItemSet;
-import com.jitrace.app.goods.supplied.SuppliedItemMapping;
+import com.jitrace.app.goods.supplied.StandInItemMapping;
 import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.goods.supplied.SupplyLinksChangedEvent;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.hold.StandardHoldReasons;
-import com.jitrace.app.supply.part.StandInIssuer;
+import com.jitrace.app.supply.part.StandInItemIssuer;
 import com.jitrace.app.supply.receiving.PartHoldService;
-import com.jitrace.app.supply.registration.StandInRegistrar;
+import com.jitrace.app.supply.registration.SuppliedItemStandInRegistrar;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -24,10 +24,10 @@ import java.util.function.Consumer;
 class SupplyItemLinker {
     private final UnitOfWork unitOfWork;
     private final SupplierItemReader supplierItemReader;
-    private final StandInIssuer standInIssuer;
+    private final StandInItemIssuer standInItemIssuer;
     private final PartHoldService partHoldService;
     private final EventPublisher eventPublisher;
-    private final StandInRegistrar standInRegistrar;
+    private final SuppliedItemStandInRegistrar suppliedItemStandInRegistrar;
     private final SupplyLinkQueries supplyLinkQueries;
     private final SupplyShipmentRepository supplyShipmentRepository;
 
@@ -35,16 +35,16 @@ class SupplyItemLinker {
     SupplyItemLinker(
             UnitOfWork unitOfWork,
             SupplierItemReader supplierItemReader,
-            StandInIssuer standInIssuer,
+            StandInItemIssuer standInItemIssuer,
             PartHoldService partHoldService,
             EventPublisher eventPublisher,
-            StandInRegistrar standInRegistrar,
+            SuppliedItemStandInRegistrar suppliedItemStandInRegistrar,
             SupplyLinkQueries supplyLinkQueries,
             SupplyShipmentRepository supplyShipmentRepository) {
-        this.standInRegistrar = standInRegistrar;
+        this.suppliedItemStandInRegistrar = suppliedItemStandInRegistrar;
         this.unitOfWork = unitOfWork;
         this.supplierItemReader = supplierItemReader;
-        this.standInIssuer = standInIssuer;
+        this.standInItemIssuer = standInItemIssuer;
         this.partHoldService = partHoldService;
         this.eventPublisher = eventPublisher;
         this.supplyLinkQueries = supplyLinkQueries;
@@ -52,7 +52,7 @@ class SupplyItemLinker {
     }
 
     /** A part that the customer has sent back is held when it comes again, because its new stand-in has none of the gate's findings. */
-    Optional<MovementRefusal> link(Party supplier, List<SuppliedItemMapping> all) {
+    Optional<MovementRefusal> link(Party supplier, List<StandInItemMapping> all) {
         ItemSet again = all.stream()
                 .map(pairs -> unitOfWork.inDatabaseOf(
                         supplierItemReader.batch(pairs.ref()).brand(), () -> {
@@ -61,7 +61,7 @@ class SupplyItemLinker {
                                     pairs.standInRef(), supplyLinkQueries.sentBackBefore(supplier.id(), pairs));
                         }))
                 .reduce(ItemSet.NONE, ItemSet::or);
-        return standInIssuer.draw(
+        return standInItemIssuer.draw(
                 supplier,
                 all.stream()
                         .map(pairs -> supplierItemReader.labels(supplier.tenant(), pairs))
@@ -70,29 +70,29 @@ class SupplyItemLinker {
     }
 
     /** The rows of the customer's outbox. */
-    List<Long> issues(Party supplier, List<SuppliedItemMapping> all) {
-        return standInIssuer.issues(
-                supplier, all.stream().map(SuppliedItemMapping::standInRef).toList());
+    List<Long> issues(Party supplier, List<StandInItemMapping> all) {
+        return standInItemIssuer.issues(
+                supplier, all.stream().map(StandInItemMapping::standInRef).toList());
     }
 
     /** For stand-ins that the chain has. Returns the rows of the sender's outbox; none if it may not register them. */
-    List<Long> register(SuppliedItemMapping pairs, PlaceInput where) {
+    List<Long> register(StandInItemMapping pairs, PlaceInput where) {
         change(pairs, links -> links.markIssued(pairs));
-        return standInRegistrar.register(
+        return suppliedItemStandInRegistrar.register(
                 supplierItemReader.batch(pairs.standInRef()), supplierItemReader.data(pairs), where);
     }
 
     void unlink(Party supplier, SupplyShipmentRepository.SupplyLine line) {
-        SuppliedItemMapping pairs = line.pairs();
+        StandInItemMapping pairs = line.pairs();
         change(pairs, links -> links.storeTakenBack(pairs, line.cameBack()));
-        standInIssuer.cancel(supplier, pairs.standInRef(), pairs.takenBack());
+        standInItemIssuer.cancel(supplier, pairs.standInRef(), pairs.takenBack());
         unitOfWork.inDatabaseOf(supplier.organisation(), () -> {
             supplyShipmentRepository.unlinked(line);
             return true;
         });
     }
 
-    private void change(SuppliedItemMapping pairs, Consumer<SupplyLinkQueries> change) {
+    private void change(StandInItemMapping pairs, Consumer<SupplyLinkQueries> change) {
         unitOfWork.inDatabaseOf(supplierItemReader.batch(pairs.ref()).brand(), () -> {
             change.accept(supplyLinkQueries);
             eventPublisher.publish(new SupplyLinksChangedEvent(unitOfWork.newId(), pairs.ref()));

@@ -1,14 +1,14 @@
 package com.jitrace.app.supply.link;
 
 import com.jitrace.app.goods.code.IssuedBatch;
-import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.supply.consent.SupplyConsent.SupplyConsentState;
-import com.jitrace.app.supply.consent.SupplyRequestService;
+import com.jitrace.app.supply.consent.SupplyConsentRequestService;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -21,22 +21,22 @@ import java.util.Optional;
 class SupplyPermissionService {
     private final OrganisationDirectory organisationDirectory;
     private final PartnershipService partnershipService;
-    private final SupplyOriginService origins;
-    private final SupplyRequestService requests;
+    private final StandInOriginService standInOriginService;
+    private final SupplyConsentRequestService supplyConsentRequestService;
 
     @Inject
     SupplyPermissionService(
             OrganisationDirectory organisationDirectory,
             PartnershipService partnershipService,
-            SupplyOriginService origins,
-            SupplyRequestService requests) {
+            StandInOriginService standInOriginService,
+            SupplyConsentRequestService supplyConsentRequestService) {
         this.organisationDirectory = organisationDirectory;
         this.partnershipService = partnershipService;
-        this.origins = origins;
-        this.requests = requests;
+        this.standInOriginService = standInOriginService;
+        this.supplyConsentRequestService = supplyConsentRequestService;
     }
 
-    Party supplier(StepAction.Supply supply) {
+    Party supplier(MovementAction.Supply supply) {
         return organisationDirectory.partyById(supply.party()).orElseThrow();
     }
 
@@ -57,7 +57,7 @@ class SupplyPermissionService {
     /** Voiding leaves the customer's records as they are, so their serials are still taken there. */
     Optional<MovementRefusal> voidedRefusal(Party supplier, List<BatchItems> items) {
         return items.stream()
-                .filter(some -> origins.wereVoided(some, supplier.tenant()))
+                .filter(some -> standInOriginService.wereVoided(some, supplier.tenant()))
                 .findFirst()
                 .map(some -> new MovementRefusal(some.batch(), "supply.voided-items"));
     }
@@ -74,13 +74,13 @@ class SupplyPermissionService {
     /** Goods that are sold on carry the codes of their first maker, so each brand that had them decides. */
     private Optional<MovementRefusal> consentRefusal(Party supplier, String ref) {
         List<MovementRefusal> refusals = new ArrayList<>();
-        List<IssuedBatch> tiers = origins.withOriginals(ref);
+        List<IssuedBatch> tiers = standInOriginService.withOriginals(ref);
         for (IssuedBatch batch : tiers) {
-            SupplyConsentState state = requests.request(
+            SupplyConsentState state = supplyConsentRequestService.request(
                     batch.brand(),
                     supplier.id(),
                     batch.productId(),
-                    () -> origins.hasSupplied(supplier.id(), tiers.getFirst(), batch.productId()));
+                    () -> standInOriginService.hasSupplied(supplier.id(), tiers.getFirst(), batch.productId()));
             if (!state.permitsSupplies()) {
                 refusals.add(new MovementRefusal(
                                 batch.gtin().value(),
@@ -98,7 +98,8 @@ class SupplyPermissionService {
     void noteSupply(Party supplier, List<String> refs) {
         refs.stream()
                 .distinct()
-                .map(ref -> origins.withOriginals(ref).getFirst())
-                .forEach(batch -> requests.noteSupply(batch.brand(), supplier.id(), batch.productId()));
+                .map(ref -> standInOriginService.withOriginals(ref).getFirst())
+                .forEach(batch ->
+                        supplyConsentRequestService.noteSupply(batch.brand(), supplier.id(), batch.productId()));
     }
 }

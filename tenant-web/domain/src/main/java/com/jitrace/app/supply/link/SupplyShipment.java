@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.link;
 
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
-import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.persistence.EmptyAsNullConverter;
@@ -99,7 +99,7 @@ public class SupplyShipment {
     /** @param sale the rows of the outbox that sell the items */
     SupplyShipment(
             String id,
-            StepAction.Supply supply,
+            MovementAction.Supply supply,
             PlaceInput where,
             int itemCount,
             List<Long> sale,

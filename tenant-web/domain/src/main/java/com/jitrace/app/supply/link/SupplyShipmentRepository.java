@@ -2,12 +2,12 @@ package com.jitrace.app.supply.link;
 
 import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.selection.ItemSet;
-import com.jitrace.app.goods.supplied.SuppliedItemMapping;
-import com.jitrace.app.goods.supplied.SupplyLinkRepository;
+import com.jitrace.app.goods.supplied.StandInItemMapping;
+import com.jitrace.app.goods.supplied.StandInPairingRepository;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.link.SupplyShipment.SupplyStage;
-import com.jitrace.app.supply.part.PartRecordEntry;
+import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.chain.entry.BatchItems;
 import java.util.BitSet;
 import java.util.Collection;
@@ -31,7 +31,7 @@ public interface SupplyShipmentRepository {
     Sql OPEN_COUNT = Sql.of("(SELECT COUNT(*) FROM supply_shipment WHERE ?)", IS_OPEN);
 
     /** @param cameBack whether the customer has sent any back */
-    record SupplyLine(long id, String shipment, SuppliedItemMapping pairs, boolean cameBack) {}
+    record SupplyLine(long id, String shipment, StandInItemMapping pairs, boolean cameBack) {}
 
     Session session();
 
@@ -67,7 +67,7 @@ public interface SupplyShipmentRepository {
     default ItemSet asOwn(ItemSet items) {
         ItemSet own = items;
         for (SupplyLine line : ofStandIns(items.refs())) {
-            SuppliedItemMapping pairs = line.pairs();
+            StandInItemMapping pairs = line.pairs();
             BitSet standIns = items.indices(pairs.standInRef());
             own = own.without(ItemSet.of(pairs.standInRef(), standIns))
                     .or(ItemSet.of(pairs.ref(), pairs.originalsOf(standIns)));
@@ -76,9 +76,9 @@ public interface SupplyShipmentRepository {
     }
 
     /** The records of stand-ins repeat the numbers of the sender's own items. */
-    default List<PartRecordEntry> withoutStandIns(List<PartRecordEntry> records) {
+    default List<StoredPartRecord> withoutStandIns(List<StoredPartRecord> records) {
         Set<String> standIns =
-                standInsAmong(records.stream().map(PartRecordEntry::ref).collect(Collectors.toSet()));
+                standInsAmong(records.stream().map(StoredPartRecord::ref).collect(Collectors.toSet()));
         return records.stream()
                 .filter(record -> !standIns.contains(record.ref()))
                 .toList();
@@ -154,7 +154,7 @@ public interface SupplyShipmentRepository {
                         row -> new SupplyLine(
                                 row.getLong("id"),
                                 row.getString("shipment"),
-                                SupplyLinkRepository.pairing(row),
+                                StandInPairingRepository.pairing(row),
                                 row.getBoolean("came_back")));
     }
 }

@@ -89,9 +89,9 @@ public class AllotmentLookup {
                 allotment.hasMarks());
     }
 
-    SupplierPartService.Drawn batch(Party party, CodeAllotment allotment, SupplierCodeBatch draw) {
+    SupplierPartNumberService.Drawn batch(Party party, CodeAllotment allotment, SupplierCodeBatch draw) {
         Optional<CodeBatch> batch = codeBatchRepository.find(draw.ref());
-        return new SupplierPartService.Drawn(
+        return new SupplierPartNumberService.Drawn(
                 party.id(),
                 draw.ref(),
                 allotment.productId(),

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.part;
 
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.label.logistic.LogisticFormat;
+import com.jitrace.app.goods.label.logistic.LogisticLabelFormat;
 import com.jitrace.app.goods.label.logistic.LogisticUnit;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.Allowed;
@@ -32,7 +32,7 @@ public class CaseLabelService {
     private final UnitOfWork unitOfWork;
     private final OrganisationDirectory organisationDirectory;
     private final UnitLabelRepository unitLabelRepository;
-    private final SupplierPartService supplierPartService;
+    private final SupplierPartNumberService supplierPartNumberService;
     private final CodeLookup codeLookup;
     private final PartRepository partRepository;
     private final UnitRepository unitRepository;
@@ -42,21 +42,21 @@ public class CaseLabelService {
             UnitOfWork unitOfWork,
             OrganisationDirectory organisationDirectory,
             UnitLabelRepository unitLabelRepository,
-            SupplierPartService supplierPartService,
+            SupplierPartNumberService supplierPartNumberService,
             CodeLookup codeLookup,
             PartRepository partRepository,
             UnitRepository unitRepository) {
         this.unitOfWork = unitOfWork;
         this.organisationDirectory = organisationDirectory;
         this.unitLabelRepository = unitLabelRepository;
-        this.supplierPartService = supplierPartService;
+        this.supplierPartNumberService = supplierPartNumberService;
         this.codeLookup = codeLookup;
         this.partRepository = partRepository;
         this.unitRepository = unitRepository;
     }
 
     /** The cases of own parts that the supplier has, or has shipped and that are not received yet. */
-    public List<CaseLabel> cases() {
+    public List<PartsBoxLabel> cases() {
         OrganisationId self = unitOfWork.user().organisation();
         List<String> parties = organisationDirectory.partyIds(self);
 
@@ -73,7 +73,7 @@ public class CaseLabelService {
                                     row.run().state().unit(), row.ref())));
             return cases.stream()
                     .flatMap(one -> Stream.ofNullable(contents.get(one))
-                            .map(rows -> new CaseLabel(
+                            .map(rows -> new PartsBoxLabel(
                                     unitLabelRepository.sscc(one.unit()).orElse(one.unit()),
                                     one.ref(),
                                     rows.getFirst().run().first(),
@@ -89,16 +89,16 @@ public class CaseLabelService {
     public Optional<byte[]> labels(String ref) {
         return Optional.of(cases().stream().filter(one -> one.ref().equals(ref)).toList())
                 .filter(some -> !some.isEmpty())
-                .map(some -> LogisticFormat.A4.write(
+                .map(some -> LogisticLabelFormat.A4.write(
                         named(ref, some), unitOfWork.user().organisationName()));
     }
 
-    private List<LogisticUnit> named(String ref, List<CaseLabel> cases) {
+    private List<LogisticUnit> named(String ref, List<PartsBoxLabel> cases) {
         SignedInUser who = unitOfWork.user();
         String gtin = codeLookup.findBatch(ref).orElseThrow().gtin().value();
-        String part = supplierPartService.drawn().stream()
+        String part = supplierPartNumberService.drawn().stream()
                 .filter(one -> one.ref().equals(ref))
-                .map(SupplierPartService.Drawn::name)
+                .map(SupplierPartNumberService.Drawn::name)
                 .findFirst()
                 .orElse("");
         return unitOfWork.inDatabaseOf(

@@ -4,10 +4,10 @@ import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.code.CodeDownload;
 import com.jitrace.app.goods.code.CodeDownloadRepository;
-import com.jitrace.app.goods.code.CodeRevealService;
-import com.jitrace.app.goods.code.CodeRevealService.CodePurpose;
-import com.jitrace.app.goods.code.CodeRevealService.RevealedCodes;
 import com.jitrace.app.goods.code.IssuedBatch;
+import com.jitrace.app.goods.code.ItemCodeAccessService;
+import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
+import com.jitrace.app.goods.code.ItemCodeAccessService.RevealedCodes;
 import com.jitrace.app.goods.code.LabelAddressFinder;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -27,7 +27,7 @@ class CodeListWriter {
 
     private static final String HEADER = "item,gtin,code,digital_link\r\n";
 
-    private final CodeRevealService codeRevealService;
+    private final ItemCodeAccessService itemCodeAccessService;
     private final LabelAddressFinder labelAddressFinder;
     private final Clock clock;
     private final CodeBatchRepository codeBatchRepository;
@@ -35,12 +35,12 @@ class CodeListWriter {
 
     @Inject
     CodeListWriter(
-            CodeRevealService codeRevealService,
+            ItemCodeAccessService itemCodeAccessService,
             LabelAddressFinder labelAddressFinder,
             Clock clock,
             CodeBatchRepository codeBatchRepository,
             CodeDownloadRepository codeDownloadRepository) {
-        this.codeRevealService = codeRevealService;
+        this.itemCodeAccessService = itemCodeAccessService;
         this.labelAddressFinder = labelAddressFinder;
         this.clock = clock;
         this.codeBatchRepository = codeBatchRepository;
@@ -57,7 +57,7 @@ class CodeListWriter {
         return codeBatchRepository
                 .find(ref)
                 .filter(batch -> batch.count() <= CODES_MAX)
-                .flatMap(batch -> codeRevealService.openForPartner(
+                .flatMap(batch -> itemCodeAccessService.openForPartner(
                         supplier, who.organisationName(), CodePurpose.DRAWN_LIST, ref, batch.count()))
                 .map(codes -> write(codes, who, baseUrl));
     }

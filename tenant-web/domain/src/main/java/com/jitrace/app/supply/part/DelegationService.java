@@ -11,8 +11,8 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.AuthoriseStatement;
-import com.jitrace.chain.entry.AuthorisedAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Comparator;
@@ -38,7 +38,7 @@ public class DelegationService {
     public record NotDelegated(String code) implements Outcome {}
 
     /** The delegated scope; regions and products must be within those of the authorisation. */
-    public record Scope(Set<AuthorisedAct> acts, Set<String> products, Set<String> regions, long from, long until) {}
+    public record Scope(Set<AuthorisableAct> acts, Set<String> products, Set<String> regions, long from, long until) {}
 
     private final UnitOfWork unitOfWork;
     private final Outbox outbox;
@@ -89,7 +89,7 @@ public class DelegationService {
         if (!partnerLookup.bothLast(own.get(), toParty)) {
             return new NotDelegated("part.partnership-ended");
         }
-        if (!above.get().allows(AuthorisedAct.AUTHORISE.name().toLowerCase(Locale.ROOT), unitOfWork.now())) {
+        if (!above.get().allows(AuthorisableAct.AUTHORISE.name().toLowerCase(Locale.ROOT), unitOfWork.now())) {
             return new NotDelegated("part.may-not-delegate");
         }
         boolean within = scope.products().stream().allMatch(above.get()::covers)
@@ -109,7 +109,7 @@ public class DelegationService {
                 scope.products().stream().sorted().toList(),
                 scope.regions().stream().sorted().toList(),
                 scope.acts().stream()
-                        .sorted(Comparator.comparing(AuthorisedAct::written))
+                        .sorted(Comparator.comparing(AuthorisableAct::written))
                         .toList(),
                 scope.from(),
                 scope.until(),

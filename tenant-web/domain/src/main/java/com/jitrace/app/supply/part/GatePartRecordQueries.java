@@ -75,10 +75,10 @@ public final class GatePartRecordQueries {
                                 .hex()
                                 .substring(0, LOT_ID_DIGITS),
                 PartRecordOrigin.of(content).map(any -> row.authorParty()),
-                deviations(PartRecord.read(content, opened)));
+                deviations(PartMeasurementRecord.read(content, opened)));
     }
 
-    private List<SpecificationComparison.Deviation> deviations(PartRecord.Read read) {
+    private List<SpecificationComparison.Deviation> deviations(PartMeasurementRecord.Read read) {
         return specifications
                 .computeIfAbsent(
                         read.record().specification(),

@@ -4,7 +4,7 @@ import com.jitrace.app.label.Barcode;
 import com.jitrace.app.label.LabelElement;
 import com.jitrace.app.label.LabelPageGrid;
 import com.jitrace.app.label.LabelTypesetter;
-import com.jitrace.app.label.PdfLabels;
+import com.jitrace.app.label.PdfLabelWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,7 +35,7 @@ public record PartLabel(String link, String code, List<String> lines) {
     static byte[] pdf(List<PartLabel> labels) {
         ByteArrayOutputStream pdf = new ByteArrayOutputStream();
         try (LabelTypesetter typesetter = new LabelTypesetter()) {
-            PdfLabels.write(
+            PdfLabelWriter.write(
                     GRID,
                     List.of(),
                     labels.stream().map(label -> label.figures(typesetter)).iterator(),

@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.part;
 
 import com.jitrace.app.goods.code.BaseUrl;
-import com.jitrace.app.goods.code.CodeRevealService;
 import com.jitrace.app.goods.code.IssuedBatch;
+import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.goods.code.LabelAddressFinder;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -24,24 +24,24 @@ import java.util.stream.IntStream;
 @ApplicationScoped
 public class PartLabelPrinter {
     private final UnitOfWork unitOfWork;
-    private final CodeRevealService codeRevealService;
+    private final ItemCodeAccessService itemCodeAccessService;
     private final LabelAddressFinder labelAddressFinder;
-    private final SupplierPartService supplierPartService;
+    private final SupplierPartNumberService supplierPartNumberService;
     private final SecurityLog log;
     private final PartMakerQueries partMakerQueries;
 
     @Inject
     PartLabelPrinter(
             UnitOfWork unitOfWork,
-            CodeRevealService codeRevealService,
+            ItemCodeAccessService itemCodeAccessService,
             LabelAddressFinder labelAddressFinder,
-            SupplierPartService supplierPartService,
+            SupplierPartNumberService supplierPartNumberService,
             SecurityLog log,
             PartMakerQueries partMakerQueries) {
         this.unitOfWork = unitOfWork;
-        this.codeRevealService = codeRevealService;
+        this.itemCodeAccessService = itemCodeAccessService;
         this.labelAddressFinder = labelAddressFinder;
-        this.supplierPartService = supplierPartService;
+        this.supplierPartNumberService = supplierPartNumberService;
         this.log = log;
         this.partMakerQueries = partMakerQueries;
     }
@@ -50,7 +50,7 @@ public class PartLabelPrinter {
     @Allowed(Role.SUPPLIER)
     public Optional<byte[]> printDrawn(String ref, int first) {
         RequestOrigin.requireRecentFactor();
-        return supplierPartService.drawn().stream()
+        return supplierPartNumberService.drawn().stream()
                 .filter(draw -> draw.ref().equals(ref) && draw.there() && first >= 0 && first < draw.count())
                 .findFirst()
                 .flatMap(
@@ -65,14 +65,14 @@ public class PartLabelPrinter {
 
     private Optional<byte[]> print(String ref, int first, String part, String maker) {
         SignedInUser who = unitOfWork.user();
-        IssuedBatch batch = codeRevealService.findBatch(ref).orElseThrow();
+        IssuedBatch batch = itemCodeAccessService.findBatch(ref).orElseThrow();
         int end = Math.min(batch.batchCount(), first + PartLabel.LABELS_PER_FILE_MAX);
         BaseUrl address = labelAddressFinder.of(batch.brand());
-        return codeRevealService
-                .open(who.organisation(), CodeRevealService.CodePurpose.DRAWN_LIST, ref, end - first)
+        return itemCodeAccessService
+                .open(who.organisation(), ItemCodeAccessService.CodePurpose.DRAWN_LIST, ref, end - first)
                 .filter(codes -> !codes.isAdopted())
                 .map(codes -> {
-                    NavigableMap<Integer, PartRecordEntry> records = new TreeMap<>();
+                    NavigableMap<Integer, StoredPartRecord> records = new TreeMap<>();
                     unitOfWork
                             .inTransaction(() -> partMakerQueries.records(ref))
                             .forEach(one -> records.put(one.first(), one));
@@ -80,7 +80,7 @@ public class PartLabelPrinter {
                     return PartLabel.pdf(IntStream.range(first, end)
                             .mapToObj(index -> {
                                 String code = codes.code(index).value();
-                                Optional<PartRecordEntry> record = Optional.ofNullable(records.floorEntry(index))
+                                Optional<StoredPartRecord> record = Optional.ofNullable(records.floorEntry(index))
                                         .map(Map.Entry::getValue)
                                         .filter(one -> index <= one.last());
                                 // GS1 allows a number for use within a company in no Digital Link
@@ -91,11 +91,11 @@ public class PartLabelPrinter {
                                         link,
                                         code,
                                         List.of(
-                                                record.map(PartRecordEntry::serial)
+                                                record.map(StoredPartRecord::serial)
                                                         .filter(one -> !one.isEmpty())
                                                         .map("S/N "::concat)
                                                         .orElse(""),
-                                                record.map(PartRecordEntry::lot)
+                                                record.map(StoredPartRecord::lot)
                                                         .filter(one -> !one.isEmpty())
                                                         .map("LOT "::concat)
                                                         .orElse(""),

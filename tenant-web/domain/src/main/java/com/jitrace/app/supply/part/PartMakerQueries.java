@@ -42,12 +42,12 @@ public class PartMakerQueries {
     }
 
     /** A maker's records with these serial numbers or, if they have none, lots; without those that the chain refused. */
-    public List<PartRecordEntry> records(
+    public List<StoredPartRecord> records(
             String maker, String product, Collection<String> serials, Collection<String> lots) {
         return session.createQuery("""
-                        from PartRecordEntry r where r.authorParty = :maker and r.productId = :product
+                        from StoredPartRecord r where r.authorParty = :maker and r.productId = :product
                           and (r.serial in :serials or r.serial = '' and r.lot in :lots)
-                          and not exists (select o.id from OutboxMessage o where o.id = r.outboxId and o.state = :refused)""", PartRecordEntry.class)
+                          and not exists (select o.id from OutboxMessage o where o.id = r.outboxId and o.state = :refused)""", StoredPartRecord.class)
                 .setParameter("maker", maker)
                 .setParameter("product", product)
                 .setParameterList("serials", serials)
@@ -58,9 +58,9 @@ public class PartMakerQueries {
     }
 
     /** All records of a batch, in the order of its items. */
-    public List<PartRecordEntry> records(String ref) {
+    public List<StoredPartRecord> records(String ref) {
         return session.createQuery(
-                        "from PartRecordEntry r where r.ref = :ref order by r.firstIndex", PartRecordEntry.class)
+                        "from StoredPartRecord r where r.ref = :ref order by r.firstIndex", StoredPartRecord.class)
                 .setParameter("ref", ref)
                 .list();
     }

@@ -2,8 +2,8 @@ package com.jitrace.app.supply.part;
 
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.outcome.MovementRefusal;
-import com.jitrace.app.goods.packing.CaseFiller;
 import com.jitrace.app.goods.packing.CasePackingService;
+import com.jitrace.app.goods.packing.PackingLineCasePacker;
 import com.jitrace.app.goods.recording.PartCommissioner;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
@@ -19,13 +19,14 @@ import java.util.Optional;
 @ApplicationScoped
 @Allowed(Role.SUPPLIER)
 public class PartPackingService {
-    private final CaseFiller caseFiller;
+    private final PackingLineCasePacker packingLineCasePacker;
     private final PartCommissioner partCommissioner;
     private final CurrentUser user;
 
     @Inject
-    PartPackingService(CaseFiller caseFiller, PartCommissioner partCommissioner, CurrentUser user) {
-        this.caseFiller = caseFiller;
+    PartPackingService(
+            PackingLineCasePacker packingLineCasePacker, PartCommissioner partCommissioner, CurrentUser user) {
+        this.packingLineCasePacker = packingLineCasePacker;
         this.partCommissioner = partCommissioner;
         this.user = user;
     }
@@ -46,7 +47,7 @@ public class PartPackingService {
         if (each < 1 || (parts.last() - parts.first()) / each >= CasePackingService.CASES_MAX) {
             return refused("cases.size");
         }
-        return caseFiller.fill(new CasePackingService.Line(parts, "", each, false), where);
+        return packingLineCasePacker.fill(new CasePackingService.Line(parts, "", each, false), where);
     }
 
     private static CasePackingService.Outcome refused(String code) {

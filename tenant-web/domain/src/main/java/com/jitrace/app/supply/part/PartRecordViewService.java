@@ -25,8 +25,8 @@ public class PartRecordViewService {
      * @param comparison with its specification; empty when the specification belongs to another organisation
      */
     public record Row(
-            PartRecordEntry stored,
-            PartRecord.Read read,
+            StoredPartRecord stored,
+            PartMeasurementRecord.Read read,
             SaltedOpening opening,
             boolean own,
             Optional<SpecificationComparison> comparison,
@@ -62,8 +62,8 @@ public class PartRecordViewService {
         });
     }
 
-    private static Row row(PartRepository parts, PartRecordEntry stored) {
-        PartRecord.Read read = parts.read(stored);
+    private static Row row(PartRepository parts, StoredPartRecord stored) {
+        PartMeasurementRecord.Read read = parts.read(stored);
         Optional<Specification> madeBy = parts.specification(
                         stored.productId(), read.record().specification())
                 .map(SpecificationVersion::specification);

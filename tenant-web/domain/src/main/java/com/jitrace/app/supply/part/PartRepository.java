@@ -84,16 +84,16 @@ public class PartRepository {
      * The records of an item or of its lot, newest first. Valid is only the one whose commitment is in the certified commission entry; the chain
      * refused the others or does not have them yet.
      */
-    public List<PartRecordEntry> records(String ref, int index) {
+    public List<StoredPartRecord> records(String ref, int index) {
         return records(ref, index, index);
     }
 
     /** The records of items first…last of a batch, newest first; at most 2,000. */
-    public List<PartRecordEntry> records(String ref, int first, int last) {
+    public List<StoredPartRecord> records(String ref, int first, int last) {
         return session.createQuery(
-                        "from PartRecordEntry r where r.ref = :ref and r.firstIndex <= :last and r.lastIndex >= :first"
+                        "from StoredPartRecord r where r.ref = :ref and r.firstIndex <= :last and r.lastIndex >= :first"
                                 + " order by r.writtenAt desc, r.firstIndex",
-                        PartRecordEntry.class)
+                        StoredPartRecord.class)
                 .setParameter("ref", ref)
                 .setParameter("first", first)
                 .setParameter("last", last)
@@ -120,13 +120,13 @@ public class PartRepository {
     }
 
     /** The records with this serial or lot number, of any maker. There is no limit, because a recall must reach the whole lot. */
-    public List<PartRecordEntry> numbered(String serial) {
+    public List<StoredPartRecord> numbered(String serial) {
         return serial.isEmpty()
                 ? List.of()
                 : session
                         .createQuery(
-                                "from PartRecordEntry r where r.serial = :serial or r.lot = :serial order by r.ref, r.firstIndex",
-                                PartRecordEntry.class)
+                                "from StoredPartRecord r where r.serial = :serial or r.lot = :serial order by r.ref, r.firstIndex",
+                                StoredPartRecord.class)
                         .setParameter("serial", serial)
                         .setReadOnly(true)
                         .list()
@@ -138,31 +138,32 @@ public class PartRepository {
     }
 
     /** The record with this commitment. */
-    public Optional<PartRecordEntry> opening(String commitment) {
-        return Optional.ofNullable(session.find(PartRecordEntry.class, commitment));
+    public Optional<StoredPartRecord> opening(String commitment) {
+        return Optional.ofNullable(session.find(StoredPartRecord.class, commitment));
     }
 
     /** A record as this organisation can read it; values that it cannot open stay sealed. */
-    public PartRecord.Read read(PartRecordEntry stored) {
-        PartRecord.Read plain = PartRecord.read(stored.content(), Map.of());
+    public PartMeasurementRecord.Read read(StoredPartRecord stored) {
+        PartMeasurementRecord.Read plain = PartMeasurementRecord.read(stored.content(), Map.of());
         if (plain.sealed().isEmpty()) {
             return plain;
         }
         Map<String, CanonicalJson> opened = new HashMap<>();
         seals(stored).forEach(seal -> opened.put(seal.commitment(), seal.content()));
-        return PartRecord.read(stored.content(), opened);
+        return PartMeasurementRecord.read(stored.content(), opened);
     }
 
-    public List<SealedValueOpening> seals(PartRecordEntry stored) {
+    public List<ConfidentialValueOpening> seals(StoredPartRecord stored) {
         return session.createQuery(
-                        "from SealedValueOpening s where s.recordCommitment = :record", SealedValueOpening.class)
+                        "from ConfidentialValueOpening s where s.recordCommitment = :record",
+                        ConfidentialValueOpening.class)
                 .setParameter("record", stored.commitment())
                 .list();
     }
 
-    public void keep(PartRecordEntry stored, List<PartRecord.Seal> seals) {
+    public void keep(StoredPartRecord stored, List<PartMeasurementRecord.Seal> seals) {
         session.persist(stored);
-        seals.forEach(seal -> session.persist(new SealedValueOpening(stored.commitment(), seal.opening())));
+        seals.forEach(seal -> session.persist(new ConfidentialValueOpening(stored.commitment(), seal.opening())));
     }
 
     /** The rows of this organisation's outbox that register items of a batch. */
@@ -190,9 +191,10 @@ public class PartRepository {
                 .texts(session);
     }
 
-    List<PartRecordEntry> newestRecords(int rowsMax) {
+    List<StoredPartRecord> newestRecords(int rowsMax) {
         return session.createQuery(
-                        "from PartRecordEntry r order by r.writtenAt desc, r.ref, r.firstIndex", PartRecordEntry.class)
+                        "from StoredPartRecord r order by r.writtenAt desc, r.ref, r.firstIndex",
+                        StoredPartRecord.class)
                 .setMaxResults(rowsMax)
                 .list();
     }
@@ -210,18 +212,18 @@ public class PartRepository {
     }
 
     public List<String> refsWithRecords() {
-        return session.createQuery("select r.ref from PartRecordEntry r", String.class)
+        return session.createQuery("select r.ref from StoredPartRecord r", String.class)
                 .setMaxResults(1)
                 .list();
     }
 
     /** Changes of these records are no longer looked for, or stored. */
-    public void detach(List<PartRecordEntry> records) {
+    public void detach(List<StoredPartRecord> records) {
         records.forEach(session::detach);
     }
 
     /** Whether the chain has refused the submission of this record. */
-    public boolean isRefused(PartRecordEntry stored) {
+    public boolean isRefused(StoredPartRecord stored) {
         if (stored.outboxId() == 0) {
             return false;
         }

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.OutboxRepository;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
@@ -16,28 +16,30 @@ public class SupplierOnboardingQueries {
     public record SupplierProgress(boolean makesParts, boolean hasDrawn, boolean hasRegistered, boolean hasShipped) {}
 
     private final UnitOfWork unitOfWork;
-    private final SupplierPartService supplierPartService;
+    private final SupplierPartNumberService supplierPartNumberService;
 
     private final OutboxRepository outboxRepository;
 
     @Inject
     SupplierOnboardingQueries(
-            UnitOfWork unitOfWork, SupplierPartService supplierPartService, OutboxRepository outboxRepository) {
+            UnitOfWork unitOfWork,
+            SupplierPartNumberService supplierPartNumberService,
+            OutboxRepository outboxRepository) {
         this.unitOfWork = unitOfWork;
-        this.supplierPartService = supplierPartService;
+        this.supplierPartNumberService = supplierPartNumberService;
 
         this.outboxRepository = outboxRepository;
     }
 
     public SupplierProgress read() {
-        if (unitOfWork.inTransaction(() -> outboxRepository.hasAny(AuthorisedAct.SHIP.written()))) {
+        if (unitOfWork.inTransaction(() -> outboxRepository.hasAny(AuthorisableAct.SHIP.written()))) {
             return new SupplierProgress(true, true, true, true);
         }
         return new SupplierProgress(
-                supplierPartService.offers().stream()
+                supplierPartNumberService.offers().stream()
                         .anyMatch(offer -> offer.sources().isEmpty()),
-                !supplierPartService.drawn().isEmpty(),
-                unitOfWork.inTransaction(() -> outboxRepository.hasAny(AuthorisedAct.COMMISSION.written())),
+                !supplierPartNumberService.drawn().isEmpty(),
+                unitOfWork.inTransaction(() -> outboxRepository.hasAny(AuthorisableAct.COMMISSION.written())),
                 false);
     }
 }

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.CodeAllotmentService;
 import com.jitrace.app.supply.part.PartAllotmentRepository;
-import com.jitrace.app.supply.part.SupplierCustomerService;
+import com.jitrace.app.supply.part.SupplierManufacturerAccessService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Instant;
@@ -35,7 +35,7 @@ public class PartOrderService {
     }
 
     private final UnitOfWork work;
-    private final SupplierCustomerService supplierCustomerService;
+    private final SupplierManufacturerAccessService supplierManufacturerAccessService;
     private final EventPublisher eventPublisher;
     private final PartAllotmentRepository partAllotmentRepository;
     private final PartOrderRepository partOrderRepository;
@@ -43,12 +43,12 @@ public class PartOrderService {
     @Inject
     PartOrderService(
             UnitOfWork work,
-            SupplierCustomerService supplierCustomerService,
+            SupplierManufacturerAccessService supplierManufacturerAccessService,
             EventPublisher eventPublisher,
             PartAllotmentRepository partAllotmentRepository,
             PartOrderRepository partOrderRepository) {
         this.work = work;
-        this.supplierCustomerService = supplierCustomerService;
+        this.supplierManufacturerAccessService = supplierManufacturerAccessService;
         this.eventPublisher = eventPublisher;
         this.partAllotmentRepository = partAllotmentRepository;
         this.partOrderRepository = partOrderRepository;
@@ -97,7 +97,7 @@ public class PartOrderService {
             return Outcome.DAY;
         }
         String supplierName = work.user().organisationName();
-        return supplierCustomerService
+        return supplierManufacturerAccessService
                 .<Outcome>each(customer -> {
                     if (!customer.party().equals(key.party()) || !isOpen(key)) {
                         return List.of();
@@ -138,7 +138,7 @@ public class PartOrderService {
     /** The orders that the signed-in supplier got. */
     @Allowed(Role.SUPPLIER)
     public List<PartOrder> received() {
-        return supplierCustomerService.each(
+        return supplierManufacturerAccessService.each(
                 customer -> partOrderRepository.received(customer.name(), customer.party(), today()));
     }
 

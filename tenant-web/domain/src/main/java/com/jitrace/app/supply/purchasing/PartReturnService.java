@@ -8,7 +8,7 @@ import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.supply.part.SupplierCustomerService;
+import com.jitrace.app.supply.part.SupplierManufacturerAccessService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -26,28 +26,28 @@ public class PartReturnService {
      */
     public record Parcel(String id, String customer, String part, String label, int pieces, String words) {}
 
-    private final SupplierCustomerService supplierCustomerService;
+    private final SupplierManufacturerAccessService supplierManufacturerAccessService;
     private final MovementService movementService;
     private final ReturnedPartQueries returnedPartQueries;
 
     @Inject
     PartReturnService(
-            SupplierCustomerService supplierCustomerService,
+            SupplierManufacturerAccessService supplierManufacturerAccessService,
             MovementService movementService,
             ReturnedPartQueries returnedPartQueries) {
-        this.supplierCustomerService = supplierCustomerService;
+        this.supplierManufacturerAccessService = supplierManufacturerAccessService;
         this.movementService = movementService;
         this.returnedPartQueries = returnedPartQueries;
     }
 
     public List<Parcel> coming() {
-        return supplierCustomerService.each(customer -> returnedPartQueries.returnedParcels(customer));
+        return supplierManufacturerAccessService.each(customer -> returnedPartQueries.returnedParcels(customer));
     }
 
     /** The supplier needs the act {@code receive}. */
     public RecordingResult arrived(String parcel, Optional<PlaceInput> where) {
         List<GoodsSelection.Range> parts =
-                supplierCustomerService.each(customer -> returnedPartQueries.returnedItems(customer, parcel));
+                supplierManufacturerAccessService.each(customer -> returnedPartQueries.returnedItems(customer, parcel));
         return parts.isEmpty()
                 ? new RecordingResult.NotRecorded(List.of(new MovementRefusal("", "purchasing.no-parcel")))
                 : movementService.record(new ReceiveGoodsCommand(new GoodsSelection.OfRanges(parts), where));

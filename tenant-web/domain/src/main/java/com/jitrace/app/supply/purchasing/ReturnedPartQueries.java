@@ -2,7 +2,7 @@ package com.jitrace.app.supply.purchasing;
 
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.supply.part.SupplierCustomerService;
+import com.jitrace.app.supply.part.SupplierManufacturerAccessService;
 import com.jitrace.app.supply.receiving.WaitingPartQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -20,7 +20,7 @@ class ReturnedPartQueries {
         this.session = session;
     }
 
-    List<PartReturnService.Parcel> returnedParcels(SupplierCustomerService.Customer customer) {
+    List<PartReturnService.Parcel> returnedParcels(SupplierManufacturerAccessService.Customer customer) {
         return Sql.of(
                         "SELECT s.id, d.name, s.seen, g.pieces, s.words FROM (SELECT p.scan_id, MIN(p.product_id) AS product, COUNT(*) AS pieces FROM ? GROUP BY p.scan_id) g"
                                 + " JOIN receiving_scan s ON s.id = g.scan_id JOIN product d ON d.id = g.product ORDER BY s.decided_at",
@@ -36,7 +36,7 @@ class ReturnedPartQueries {
                                 row.getString("words")));
     }
 
-    List<GoodsSelection.Range> returnedItems(SupplierCustomerService.Customer customer, String parcel) {
+    List<GoodsSelection.Range> returnedItems(SupplierManufacturerAccessService.Customer customer, String parcel) {
         return Sql.of("SELECT p.ref, p.item_index FROM ? AND p.scan_id = ?", returned(customer), Sql.ascii(parcel))
                 .list(
                         session,
@@ -44,7 +44,7 @@ class ReturnedPartQueries {
                                 row.getString("ref"), row.getInt("item_index"), row.getInt("item_index")));
     }
 
-    private static Sql returned(SupplierCustomerService.Customer customer) {
+    private static Sql returned(SupplierManufacturerAccessService.Customer customer) {
         return Sql.of(
                 "? WHERE p.state = 'RETURNED' AND r.addressee = ?", WaitingPartQueries.WITH_RUNS, customer.party());
     }

@@ -10,10 +10,10 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.app.supply.hold.BlockedPartFinder;
-import com.jitrace.app.supply.part.SupplierCustomerService;
+import com.jitrace.app.supply.part.SupplierManufacturerAccessService;
 import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.supply.receiving.WaitingPartQueries;
-import com.jitrace.app.sync.readmodel.BatchQueries;
+import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -63,7 +63,7 @@ public class SupplierRatingQueries {
     }
 
     private final UnitOfWork unitOfWork;
-    private final SupplierCustomerService supplierCustomerService;
+    private final SupplierManufacturerAccessService supplierManufacturerAccessService;
     private final OrganisationDirectory organisationDirectory;
     private final ReadModelQueries readModelQueries;
     private final PartOrderService partOrderService;
@@ -74,7 +74,7 @@ public class SupplierRatingQueries {
     @Inject
     SupplierRatingQueries(
             UnitOfWork unitOfWork,
-            SupplierCustomerService supplierCustomerService,
+            SupplierManufacturerAccessService supplierManufacturerAccessService,
             OrganisationDirectory organisationDirectory,
             ReadModelQueries readModelQueries,
             PartOrderService partOrderService,
@@ -82,7 +82,7 @@ public class SupplierRatingQueries {
             BlockedPartFinder.Factory blockedPartsFactory,
             WhereaboutsQueries whereaboutsQueries) {
         this.unitOfWork = unitOfWork;
-        this.supplierCustomerService = supplierCustomerService;
+        this.supplierManufacturerAccessService = supplierManufacturerAccessService;
         this.organisationDirectory = organisationDirectory;
         this.readModelQueries = readModelQueries;
         this.partOrderService = partOrderService;
@@ -153,11 +153,11 @@ public class SupplierRatingQueries {
                 "EXISTS (SELECT 1 FROM part_draw d, (SELECT target FROM part_hold WHERE placed_at > ? UNION ?) n"
                         + " WHERE d.allotment_id = a.id AND n.target IN (d.ref, a.product_id))",
                 since,
-                BatchQueries.recalledAfter(since)));
+                BatchLotAndProductQueries.recalledAfter(since)));
     }
 
     private List<Stopped> stopped(Sql wanted) {
-        return supplierCustomerService.each(customer -> {
+        return supplierManufacturerAccessService.each(customer -> {
             BlockedPartFinder marks = blockedPartsFactory.create(readModelQueries);
             return supplies(Sql.of("a.party_id = ? AND ?", customer.party(), wanted)).stream()
                     .map(supply -> {

@@ -27,16 +27,16 @@ public class SupplierSheetUploadService {
     /** @param notes of a sheet that was stored */
     public record Upload(SaveResult outcome, List<LocalisableMessage> notes) {}
 
-    private final PartOrderLinkService partOrderLinkService;
+    private final SupplierUploadLinkService supplierUploadLinkService;
     private final UploadedZipService uploadedZipService;
     private final DirectImportService directImportService;
 
     @Inject
     SupplierSheetUploadService(
-            PartOrderLinkService partOrderLinkService,
+            SupplierUploadLinkService supplierUploadLinkService,
             UploadedZipService uploadedZipService,
             DirectImportService directImportService) {
-        this.partOrderLinkService = partOrderLinkService;
+        this.supplierUploadLinkService = supplierUploadLinkService;
         this.uploadedZipService = uploadedZipService;
         this.directImportService = directImportService;
     }
@@ -45,8 +45,8 @@ public class SupplierSheetUploadService {
      * @param link opened in this request
      * @param archive the ZIP file with the certificates
      */
-    public Upload upload(PartOrderLinkService.OpenLink link, byte[] sheet, Optional<InputStream> archive) {
-        if (!partOrderLinkService.countUpload(link)) {
+    public Upload upload(SupplierUploadLinkService.OpenLink link, byte[] sheet, Optional<InputStream> archive) {
+        if (!supplierUploadLinkService.countUpload(link)) {
             return new Upload(SaveResult.NotStored.of("", "sheet.link-ended"), List.of());
         }
         PartOrder.Key key = link.order().key();

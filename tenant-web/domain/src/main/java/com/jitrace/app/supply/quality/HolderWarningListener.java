@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.supply.hold.HoldChangedEvent;
+import com.jitrace.app.supply.hold.PartHoldChangedEvent;
 import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.supply.trace.WhereUsedFinder;
 import com.jitrace.app.sync.projection.EntryCertifiedEvent;
@@ -30,7 +30,7 @@ class HolderWarningListener implements DomainEventListener {
     private final OrganisationDirectory organisationDirectory;
     private final WhereUsedFinder whereUsedFinder;
     private final NotificationCreator notificationCreator;
-    private final SupplyWarningFinder supplyWarningFinder;
+    private final FaultAffectedItemFinder faultAffectedItemFinder;
     private final QualityNoticeRepository qualityNoticeRepository;
 
     @Inject
@@ -39,9 +39,9 @@ class HolderWarningListener implements DomainEventListener {
             OrganisationDirectory organisationDirectory,
             WhereUsedFinder whereUsedFinder,
             NotificationCreator notificationCreator,
-            SupplyWarningFinder supplyWarningFinder,
+            FaultAffectedItemFinder faultAffectedItemFinder,
             QualityNoticeRepository qualityNoticeRepository) {
-        this.supplyWarningFinder = supplyWarningFinder;
+        this.faultAffectedItemFinder = faultAffectedItemFinder;
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.whereUsedFinder = whereUsedFinder;
@@ -56,24 +56,28 @@ class HolderWarningListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(NoticeReceivedEvent.TYPE, NoticeChangedEvent.TYPE, HoldChangedEvent.TYPE, "entry.recall");
+        return Set.of(
+                QualityNoticeReceivedEvent.TYPE,
+                QualityNoticeChangedEvent.TYPE,
+                PartHoldChangedEvent.TYPE,
+                "entry.recall");
     }
 
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
         switch (event.type()) {
-            case NoticeReceivedEvent.TYPE ->
-                warnOfNotice(brand, event.as(NoticeReceivedEvent.class).notice(), event);
-            case NoticeChangedEvent.TYPE ->
-                Optional.of(event.as(NoticeChangedEvent.class))
-                        .filter(one -> one.change() == NoticeChangedEvent.Change.WRITTEN)
+            case QualityNoticeReceivedEvent.TYPE ->
+                warnOfNotice(brand, event.as(QualityNoticeReceivedEvent.class).notice(), event);
+            case QualityNoticeChangedEvent.TYPE ->
+                Optional.of(event.as(QualityNoticeChangedEvent.class))
+                        .filter(one -> one.change() == QualityNoticeChangedEvent.Change.WRITTEN)
                         .ifPresent(one -> warnOfNotice(brand, one.notice(), event));
-            case HoldChangedEvent.TYPE ->
-                Optional.of(event.as(HoldChangedEvent.class))
+            case PartHoldChangedEvent.TYPE ->
+                Optional.of(event.as(PartHoldChangedEvent.class))
                         .filter(one -> !one.lifted())
                         .ifPresent(one -> warn(
                                 brand,
-                                supplyWarningFinder.ofHolds(brand, holds -> holds.placedWith(one.hold())),
+                                faultAffectedItemFinder.ofHolds(brand, holds -> holds.placedWith(one.hold())),
                                 "quality.held-inside",
                                 "",
                                 event));
@@ -86,7 +90,7 @@ class HolderWarningListener implements DomainEventListener {
     private void warnOfRecalls(OrganisationId brand, long blockTime, StoredEvent event) {
         warn(
                 brand,
-                supplyWarningFinder.ofRecalls(brand, flag -> flag.blockTime() == blockTime),
+                faultAffectedItemFinder.ofRecalls(brand, flag -> flag.blockTime() == blockTime),
                 "quality.recalled-inside",
                 "",
                 new StoredEvent(
@@ -100,7 +104,7 @@ class HolderWarningListener implements DomainEventListener {
                         && (notice.warnsCustomers() || !notice.fromParty().isEmpty()))
                 .ifPresent(notice -> warn(
                         brand,
-                        supplyWarningFinder.ofNotice(brand, notice),
+                        faultAffectedItemFinder.ofNotice(brand, notice),
                         notice.finding().severity() == FaultSeverity.CRITICAL
                                 ? "quality.critical-inside"
                                 : "quality.inside",

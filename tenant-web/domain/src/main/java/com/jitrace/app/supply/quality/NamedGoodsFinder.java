@@ -3,8 +3,8 @@ package com.jitrace.app.supply.quality;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.link.SupplyShipmentRepository;
-import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.supply.part.PartRepository;
+import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.supply.trace.TraceService;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -60,7 +60,7 @@ class NamedGoodsFinder {
         String text = typed.trim();
         Optional<TraceOrigin> origin = traceService.find(text);
         return databases.inTransaction(self, () -> {
-            List<PartRecordEntry> records = supplyShipmentRepository.withoutStandIns(partRepository.numbered(text));
+            List<StoredPartRecord> records = supplyShipmentRepository.withoutStandIns(partRepository.numbered(text));
             boolean lot = origin.filter(found -> !found.lot().isEmpty()).isPresent();
             if (severalLots(records, makers) || lot && !records.isEmpty()) {
                 return new Several();
@@ -83,17 +83,17 @@ class NamedGoodsFinder {
      * Whether a number is ambiguous. For a manufacturer it must belong to one part number of one maker. A supplier searches its own records, where
      * it has a party for each of its manufacturers, so one part number for each party is unambiguous.
      */
-    static boolean severalLots(List<PartRecordEntry> records, Set<String> makers) {
+    static boolean severalLots(List<StoredPartRecord> records, Set<String> makers) {
         Set<String> lots = new HashSet<>();
         Set<String> authors = new HashSet<>();
-        for (PartRecordEntry some : records) {
+        for (StoredPartRecord some : records) {
             authors.add(some.authorParty());
             lots.add(some.authorParty() + " " + some.productId());
         }
         return makers.isEmpty() ? lots.size() > 1 : lots.size() > authors.size();
     }
 
-    private static TraceOrigin.Stretch items(PartRecordEntry of) {
+    private static TraceOrigin.Stretch items(StoredPartRecord of) {
         return new TraceOrigin.Stretch(of.ref(), new ItemStateRun.Span(of.first(), of.last()));
     }
 

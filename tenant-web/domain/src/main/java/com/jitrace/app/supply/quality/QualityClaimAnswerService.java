@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.supply.link.SupplyShipmentRepository;
-import com.jitrace.app.supply.part.SupplierCustomerService;
+import com.jitrace.app.supply.part.SupplierManufacturerAccessService;
 import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.text.ItemNumberRange;
@@ -33,7 +33,7 @@ public class QualityClaimAnswerService {
         NOT_OPEN
     }
 
-    private final SupplierCustomerService supplierCustomerService;
+    private final SupplierManufacturerAccessService supplierManufacturerAccessService;
     private final EventPublisher eventPublisher;
     private final CurrentUser user;
     private final Clock clock;
@@ -43,7 +43,7 @@ public class QualityClaimAnswerService {
 
     @Inject
     QualityClaimAnswerService(
-            SupplierCustomerService supplierCustomerService,
+            SupplierManufacturerAccessService supplierManufacturerAccessService,
             EventPublisher eventPublisher,
             CurrentUser user,
             Clock clock,
@@ -51,7 +51,7 @@ public class QualityClaimAnswerService {
             SupplyShipmentRepository supplyShipmentRepository,
             QualityClaimRepository qualityClaimRepository) {
         this.databases = databases;
-        this.supplierCustomerService = supplierCustomerService;
+        this.supplierManufacturerAccessService = supplierManufacturerAccessService;
         this.eventPublisher = eventPublisher;
         this.user = user;
         this.clock = clock;
@@ -60,14 +60,14 @@ public class QualityClaimAnswerService {
     }
 
     public List<QualityClaimView> all() {
-        return supplierCustomerService.each(customer -> qualityClaimRepository.ofSupplier(customer)).stream()
+        return supplierManufacturerAccessService.each(customer -> qualityClaimRepository.ofSupplier(customer)).stream()
                 .map(this::aboutOwnItems)
                 .toList();
     }
 
     /** One claim; the manufacturer then sees that it was read. */
     public Optional<QualityClaimView> read(String id) {
-        return supplierCustomerService
+        return supplierManufacturerAccessService
                 .each(customer -> {
                     qualityClaimRepository.markRead(customer, id, clock.millis());
                     return qualityClaimRepository.find(customer, id);
@@ -83,7 +83,7 @@ public class QualityClaimAnswerService {
             return Outcome.WORDS;
         }
         SignedInUser who = user.required();
-        return supplierCustomerService
+        return supplierManufacturerAccessService
                 .<Outcome>each(customer -> {
                     Optional<QualityClaim> open = qualityClaimRepository.lockAnswerable(customer, id);
                     if (open.isEmpty()) {

@@ -2,9 +2,9 @@ package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.supply.part.SupplierCustomerService;
+import com.jitrace.app.supply.part.SupplierManufacturerAccessService;
 import com.jitrace.app.supply.trace.TraceOrigin;
-import com.jitrace.app.sync.readmodel.BatchQueries;
+import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.app.sync.readmodel.PartOriginQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -33,7 +33,12 @@ class QualityClaimRepository {
     }
 
     private List<QualityClaimView> list(Sql partnerName, Sql wanted) {
-        return Sql.of(ROWS, partnerName, BatchQueries.productOf(Sql.of("LEFT(c.items, 5)")), wanted, ROWS_MAX)
+        return Sql.of(
+                        ROWS,
+                        partnerName,
+                        BatchLotAndProductQueries.productOf(Sql.of("LEFT(c.items, 5)")),
+                        wanted,
+                        ROWS_MAX)
                 .list(session, row -> {
                     QualityClaimView.State last = QualityClaimView.State.valueOf(row.getString("state"));
                     return new QualityClaimView(
@@ -41,7 +46,7 @@ class QualityClaimRepository {
                             row.getString("partner"),
                             row.getString("part"),
                             row.getString("items"),
-                            new FaultDescription(
+                            new DefectAndRemedyText(
                                     row.getString("words"),
                                     row.getString("remedy"),
                                     FaultSeverity.valueOf(row.getString("severity"))),
@@ -55,12 +60,12 @@ class QualityClaimRepository {
                 });
     }
 
-    List<QualityClaimView> ofSupplier(SupplierCustomerService.Customer customer) {
+    List<QualityClaimView> ofSupplier(SupplierManufacturerAccessService.Customer customer) {
         return list(Sql.of("?", customer.name()), Sql.of("c.party_id = ?", customer.party()));
     }
 
     /** One statement, so that it cannot overwrite an answer that arrives meanwhile. */
-    void markRead(SupplierCustomerService.Customer customer, String id, long now) {
+    void markRead(SupplierManufacturerAccessService.Customer customer, String id, long now) {
         Sql.of(
                         "UPDATE quality_claim c SET state = 'READ', changed_at = ? WHERE ? AND state = 'SENT'",
                         now,
@@ -68,12 +73,12 @@ class QualityClaimRepository {
                 .execute(session);
     }
 
-    List<QualityClaimView> find(SupplierCustomerService.Customer customer, String id) {
+    List<QualityClaimView> find(SupplierManufacturerAccessService.Customer customer, String id) {
         return list(Sql.of("?", customer.name()), own(customer, id));
     }
 
     /** Locks the claim and its notice; empty once it is answered or the notice is closed. */
-    Optional<QualityClaim> lockAnswerable(SupplierCustomerService.Customer customer, String id) {
+    Optional<QualityClaim> lockAnswerable(SupplierManufacturerAccessService.Customer customer, String id) {
         return Sql.of(
                         "SELECT c.id FROM quality_claim c JOIN quality_notice n ON n.id = c.notice_id"
                                 + " WHERE ? AND c.state IN ('SENT', 'READ') AND n.state <> 'CLOSED' FOR UPDATE",
@@ -112,7 +117,7 @@ class QualityClaimRepository {
                                         QualityClaimView.State.valueOf(row.getString("state")))));
     }
 
-    private static Sql own(SupplierCustomerService.Customer customer, String id) {
+    private static Sql own(SupplierManufacturerAccessService.Customer customer, String id) {
         return Sql.of("c.id = ? AND c.party_id = ?", Sql.ascii(id), customer.party());
     }
 }

@@ -89,7 +89,7 @@ public class QualityClaimService {
                 String id = unitOfWork.newId();
                 qualityClaimRepository.add(new QualityClaim(
                         id, notice.id(), party, share, due, unitOfWork.user().accountId(), clock.instant()));
-                eventPublisher.publish(new ClaimSentEvent(id, notice.id(), party, due.toString()));
+                eventPublisher.publish(new QualityClaimSentEvent(id, notice.id(), party, due.toString()));
                 claims.put(party, id);
             }
         }

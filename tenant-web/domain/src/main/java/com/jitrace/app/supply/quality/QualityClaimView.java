@@ -14,7 +14,7 @@ public record QualityClaimView(
         String partner,
         String part,
         String items,
-        FaultDescription fault,
+        DefectAndRemedyText fault,
         LocalDate due,
         State state,
         Reply reply) {

@@ -51,7 +51,7 @@ public class QualityNotice {
     protected QualityNotice() {}
 
     /** A new notice of this organisation, for itself or for others. */
-    QualityNotice(String id, String about, String lot, FaultDescription finding, String byName, long now) {
+    QualityNotice(String id, String about, String lot, DefectAndRemedyText finding, String byName, long now) {
         this.id = id;
         this.fromParty = "";
         this.about = about;
@@ -100,8 +100,8 @@ public class QualityNotice {
         return lot;
     }
 
-    public FaultDescription finding() {
-        return new FaultDescription(words, remedy, severity);
+    public DefectAndRemedyText finding() {
+        return new DefectAndRemedyText(words, remedy, severity);
     }
 
     public State state() {
@@ -150,7 +150,7 @@ public class QualityNotice {
         return cause;
     }
 
-    void reword(FaultDescription finding) {
+    void reword(DefectAndRemedyText finding) {
         words = finding.words();
         remedy = finding.remedy();
     }

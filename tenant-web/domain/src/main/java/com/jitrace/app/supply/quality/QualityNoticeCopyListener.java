@@ -50,12 +50,12 @@ class QualityNoticeCopyListener implements DomainEventListener {
 
     @Override
     public Set<String> types() {
-        return Set.of(NoticeGivenEvent.TYPE);
+        return Set.of(QualityNoticeSentEvent.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
-        NoticeGivenEvent given = event.as(NoticeGivenEvent.class);
+        QualityNoticeSentEvent given = event.as(QualityNoticeSentEvent.class);
         if (!copy(organisation, databases.inTransaction(organisation, () -> qualityNoticeRepository.message(given)))) {
             return Result.TRY_LATER;
         }
@@ -89,7 +89,7 @@ class QualityNoticeCopyListener implements DomainEventListener {
                 QualityNotice copy = message.notice().told(delivery.id(), delivery.party(), clock.millis());
                 qualityNoticeRepository.insert(copy);
                 qualityNoticeRepository.keep(copy, "", message.items(), 0);
-                eventPublisher.publish(new NoticeReceivedEvent(
+                eventPublisher.publish(new QualityNoticeReceivedEvent(
                         delivery.id(),
                         supplierName,
                         copy.about(),

@@ -162,7 +162,7 @@ class QualityNoticeRepository {
                 session, "INSERT INTO quality_notice_item (notice_id, place, ref, first_index, last_index)", rows, "");
     }
 
-    Message message(NoticeGivenEvent given) {
+    Message message(QualityNoticeSentEvent given) {
 
         QualityNotice notice = this.find(given.notice()).orElseThrow();
         return new Message(

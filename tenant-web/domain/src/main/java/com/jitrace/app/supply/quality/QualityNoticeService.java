@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.trace.TraceOrigin;
-import com.jitrace.app.sync.projection.BatchOwnerRepository;
+import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ public class QualityNoticeService {
 
     private final UnitOfWork unitOfWork;
     private final OrganisationDirectory organisationDirectory;
-    private final BatchOwnerRepository batchOwnerRepository;
+    private final CodeBatchIssuerRepository codeBatchIssuerRepository;
     private final NamedGoodsFinder named;
     private final EventPublisher eventPublisher;
     private final QualityNoticeRepository qualityNoticeRepository;
@@ -49,13 +49,13 @@ public class QualityNoticeService {
     QualityNoticeService(
             UnitOfWork unitOfWork,
             OrganisationDirectory organisationDirectory,
-            BatchOwnerRepository batchOwnerRepository,
+            CodeBatchIssuerRepository codeBatchIssuerRepository,
             NamedGoodsFinder named,
             EventPublisher eventPublisher,
             QualityNoticeRepository qualityNoticeRepository) {
         this.unitOfWork = unitOfWork;
         this.organisationDirectory = organisationDirectory;
-        this.batchOwnerRepository = batchOwnerRepository;
+        this.codeBatchIssuerRepository = codeBatchIssuerRepository;
         this.named = named;
         this.eventPublisher = eventPublisher;
         this.qualityNoticeRepository = qualityNoticeRepository;
@@ -65,7 +65,7 @@ public class QualityNoticeService {
      * Creates a notice about an item (code, link or name), items (7F3KQ/0-99), a batch of codes, or a lot by its label or by the number in its
      * records.
      */
-    public Outcome give(String of, FaultDescription finding) {
+    public Outcome give(String of, DefectAndRemedyText finding) {
         String about = of.trim();
         if (about.isEmpty() || about.length() > ABOUT_CHARACTERS_MAX) {
             return new NotGiven("quality.unknown", "");
@@ -83,7 +83,7 @@ public class QualityNoticeService {
     }
 
     /** @param customers none for a notice about the organisation's own goods */
-    private Outcome give(String about, FaultDescription finding, List<Party> customers) {
+    private Outcome give(String about, DefectAndRemedyText finding, List<Party> customers) {
         SignedInUser who = unitOfWork.user();
         Set<String> makers = customers.stream().map(Party::id).collect(Collectors.toSet());
         NamedGoodsFinder.Search search = named.find(who.organisation(), about, makers);
@@ -111,8 +111,8 @@ public class QualityNoticeService {
     private String keepOwn(QualityNotice notice, QualityNoticeGoods goods) {
         qualityNoticeRepository.insert(notice);
         qualityNoticeRepository.keep(notice, "", goods.items(), 0);
-        eventPublisher.publish(new NoticeChangedEvent(
-                unitOfWork.newId(), notice.id(), notice.about(), NoticeChangedEvent.Change.WRITTEN));
+        eventPublisher.publish(new QualityNoticeChangedEvent(
+                unitOfWork.newId(), notice.id(), notice.about(), QualityNoticeChangedEvent.Change.WRITTEN));
         return notice.id();
     }
 
@@ -129,8 +129,8 @@ public class QualityNoticeService {
                     .id();
             NoticeDelivery one = new NoticeDelivery(unitOfWork.newId(), notice.id(), share.getKey(), party);
             qualityNoticeRepository.insert(one);
-            eventPublisher.publish(
-                    new NoticeGivenEvent(one.id(), notice.id(), one.tenant().value()));
+            eventPublisher.publish(new QualityNoticeSentEvent(
+                    one.id(), notice.id(), one.tenant().value()));
             qualityNoticeRepository.keep(notice, one.id(), share.getValue(), place);
             place += share.getValue().size();
         }
@@ -142,7 +142,7 @@ public class QualityNoticeService {
         Set<OrganisationId> tenants = customers.stream().map(Party::tenant).collect(Collectors.toSet());
         Map<OrganisationId, List<TraceOrigin.Stretch>> shares = new LinkedHashMap<>();
         for (TraceOrigin.Stretch some : goods.items()) {
-            batchOwnerRepository
+            codeBatchIssuerRepository
                     .owner(some.ref())
                     .filter(tenants::contains)
                     .ifPresent(tenant -> shares.computeIfAbsent(tenant, t -> new ArrayList<>())

@@ -13,15 +13,18 @@ import java.util.Optional;
 /** Notifies the other side of quality notices, claims and their answers. */
 @ApplicationScoped
 class QualityNotifications {
-    private static final Map<NoticeChangedEvent.Change, String> TOLD_CHANGES = Map.of(
-            NoticeChangedEvent.Change.ENDED, "quality.ended", NoticeChangedEvent.Change.REWORDED, "quality.reworded");
+    private static final Map<QualityNoticeChangedEvent.Change, String> TOLD_CHANGES = Map.of(
+            QualityNoticeChangedEvent.Change.ENDED,
+            "quality.ended",
+            QualityNoticeChangedEvent.Change.REWORDED,
+            "quality.reworded");
 
     @Produces
     DomainEventListener notifier(NotificationCreator notificationCreator) {
         return new Notifier("quality-notifications", notificationCreator)
                 .on(
-                        NoticeReceivedEvent.TYPE,
-                        NoticeReceivedEvent.class,
+                        QualityNoticeReceivedEvent.TYPE,
+                        QualityNoticeReceivedEvent.class,
                         received -> NotificationRecipients.roles(Role.BRAND_ADMIN, Role.BRAND_USER)
                                 .get(
                                         "quality.told",
@@ -29,14 +32,14 @@ class QualityNotifications {
                                         page(received.notice()))
                                 .criticalIf(received.severity() == FaultSeverity.CRITICAL))
                 .on(
-                        NoticeChangedEvent.TYPE,
-                        NoticeChangedEvent.class,
+                        QualityNoticeChangedEvent.TYPE,
+                        QualityNoticeChangedEvent.class,
                         (brand, changed) -> Optional.ofNullable(TOLD_CHANGES.get(changed.change()))
                                 .map(kind -> NotificationRecipients.roles(Role.BRAND_ADMIN, Role.BRAND_USER)
                                         .get(kind, changed.about(), page(changed.notice()))))
                 .on(
-                        ClaimSentEvent.TYPE,
-                        ClaimSentEvent.class,
+                        QualityClaimSentEvent.TYPE,
+                        QualityClaimSentEvent.class,
                         sent -> new NotificationRecipients.AtSupplier(sent.supplier())
                                 .get("quality.claimed", sent.due(), "/console/claim.xhtml?id=" + sent.claim()))
                 .on(

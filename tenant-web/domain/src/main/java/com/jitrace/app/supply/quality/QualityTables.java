@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.quality;
 
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.feature.FeatureUsageProbe;
+import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.schema.DatabaseTable;
 import com.jitrace.app.organisation.schema.TableOwner;
 import jakarta.enterprise.context.Dependent;
@@ -23,7 +23,7 @@ class QualityTables implements TableOwner {
     }
 
     @Produces
-    static FeatureUse useOfQualityNotice() {
-        return new FeatureUse(Feature.QUALITY_NOTICES, "SELECT 1 FROM quality_notice");
+    static FeatureUsageProbe useOfQualityNotice() {
+        return new FeatureUsageProbe(OptionalBrandFeature.QUALITY_NOTICES, "SELECT 1 FROM quality_notice");
     }
 }

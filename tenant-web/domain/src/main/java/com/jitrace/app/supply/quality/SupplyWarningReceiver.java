@@ -50,15 +50,15 @@ class SupplyWarningReceiver {
     }
 
     /** @param warnings all that stand about the maker's goods from this supplier, with the manufacturer's own items */
-    void replace(OrganisationId maker, Party supplier, List<SupplyWarning> warnings) {
+    void replace(OrganisationId maker, Party supplier, List<SuppliedGoodsWarning> warnings) {
         String source = SecretTokens.sha256(maker.value() + supplier.id());
         String supplierName = organisationDirectory
                 .find(supplier.organisation())
                 .orElseThrow()
                 .name();
-        Map<String, SupplyWarning> byCause = warnings.stream()
+        Map<String, SuppliedGoodsWarning> byCause = warnings.stream()
                 .collect(Collectors.toMap(one -> SecretTokens.sha256(source + one.cause()), one -> one));
-        ItemSet warned = SupplyWarning.itemsOf(warnings);
+        ItemSet warned = SuppliedGoodsWarning.itemsOf(warnings);
         unitOfWork.inDatabaseOf(supplier.tenant(), () -> {
             Map<String, ItemSet> known = new HashMap<>();
             for (QualityNotice notice : qualityNoticeRepository.passedOnBy(source)) {
@@ -74,7 +74,7 @@ class SupplyWarningReceiver {
                     QualityNotice notice = new QualityNotice(
                             unitOfWork.newId(), partNames(further), "", warning.fault(), "", unitOfWork.now());
                     add(notice.passedOn(supplier.id(), source, cause), further);
-                    eventPublisher.publish(new NoticeReceivedEvent(
+                    eventPublisher.publish(new QualityNoticeReceivedEvent(
                             notice.id(),
                             supplierName,
                             notice.about(),
@@ -95,9 +95,9 @@ class SupplyWarningReceiver {
     }
 
     /** Returns the items for which the notice still stands. */
-    private ItemSet update(QualityNotice notice, Optional<SupplyWarning> warning, ItemSet warned) {
+    private ItemSet update(QualityNotice notice, Optional<SuppliedGoodsWarning> warning, ItemSet warned) {
         ItemSet before = qualityNoticeRepository.pieces(notice);
-        ItemSet left = before.and(warning.map(SupplyWarning::items).orElse(ItemSet.NONE));
+        ItemSet left = before.and(warning.map(SuppliedGoodsWarning::items).orElse(ItemSet.NONE));
         if (left.count() < before.count()) {
             partHoldService.narrow(notice.id(), left, StandardHoldReasons.CRITICAL_FAULT.stored());
             if (left.isEmpty()) {
@@ -108,20 +108,20 @@ class SupplyWarningReceiver {
             publish(
                     notice,
                     before.and(warned).isEmpty()
-                            ? NoticeChangedEvent.Change.ENDED
-                            : NoticeChangedEvent.Change.NARROWED);
+                            ? QualityNoticeChangedEvent.Change.ENDED
+                            : QualityNoticeChangedEvent.Change.NARROWED);
         }
-        warning.map(SupplyWarning::fault)
+        warning.map(SuppliedGoodsWarning::fault)
                 .filter(fault -> !left.isEmpty() && !fault.equals(notice.finding()))
                 .ifPresent(fault -> {
                     notice.reword(fault);
-                    publish(notice, NoticeChangedEvent.Change.REWORDED);
+                    publish(notice, QualityNoticeChangedEvent.Change.REWORDED);
                 });
         return left;
     }
 
-    private void publish(QualityNotice notice, NoticeChangedEvent.Change change) {
-        eventPublisher.publish(new NoticeChangedEvent(unitOfWork.newId(), notice.id(), notice.about(), change));
+    private void publish(QualityNotice notice, QualityNoticeChangedEvent.Change change) {
+        eventPublisher.publish(new QualityNoticeChangedEvent(unitOfWork.newId(), notice.id(), notice.about(), change));
     }
 
     private String partNames(ItemSet items) {

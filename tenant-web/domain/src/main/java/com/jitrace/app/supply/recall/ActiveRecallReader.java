@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.recall;
 
-import com.jitrace.app.sync.document.DocumentRepository;
+import com.jitrace.app.sync.document.ChainReferencedDocumentRepository;
+import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.RecallScope;
 import jakarta.enterprise.context.Dependent;
@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 class ActiveRecallReader {
     private final ReadModelQueries readModelQueries;
     private final RecalledGoodsNames recalledGoodsNames;
-    private final DocumentRepository documentRepository;
+    private final ChainReferencedDocumentRepository chainReferencedDocumentRepository;
     private final RecallAnswerRepository recallAnswerRepository;
     private final RecallQueries recallQueries;
     private final UnitRepository unitRepository;
@@ -26,13 +26,13 @@ class ActiveRecallReader {
     ActiveRecallReader(
             ReadModelQueries readModelQueries,
             RecalledGoodsNames recalledGoodsNames,
-            DocumentRepository documentRepository,
+            ChainReferencedDocumentRepository chainReferencedDocumentRepository,
             RecallAnswerRepository recallAnswerRepository,
             RecallQueries recallQueries,
             UnitRepository unitRepository) {
         this.readModelQueries = readModelQueries;
         this.recalledGoodsNames = recalledGoodsNames;
-        this.documentRepository = documentRepository;
+        this.chainReferencedDocumentRepository = chainReferencedDocumentRepository;
         this.recallAnswerRepository = recallAnswerRepository;
         this.recallQueries = recallQueries;
         this.unitRepository = unitRepository;
@@ -47,15 +47,15 @@ class ActiveRecallReader {
     }
 
     private RecallProgress progress(BrandRecall recall) {
-        List<RecallFlag> flags = recall.inForce();
-        RecallFlag first = flags.getFirst();
+        List<CertifiedRecall> flags = recall.inForce();
+        CertifiedRecall first = flags.getFirst();
         RecallScope scope = RecalledGoodsNames.scope(flags);
         Map<String, RecallProgress.Reply> answers = recallAnswerRepository.replies(recall.flags()).stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (older, newer) -> newer));
         return new RecallProgress(
                 recall.id(),
                 recalledGoodsNames.subject(scope),
-                documentRepository.document(first.doc()).map(RecallNotice::of),
+                chainReferencedDocumentRepository.document(first.doc()).map(RecallNotice::of),
                 new RecallAffectedItemFinder(recallQueries, unitRepository, readModelQueries)
                         .of(scope)
                         .orElse(RecallImpact.NOTHING),

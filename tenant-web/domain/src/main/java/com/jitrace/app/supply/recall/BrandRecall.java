@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.recall;
 
-import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import java.util.Comparator;
 import java.util.List;
 
@@ -10,19 +10,20 @@ import java.util.List;
  *
  * @param id the log index of its first flag
  */
-record BrandRecall(long id, List<RecallFlag> flags) {
+record BrandRecall(long id, List<CertifiedRecall> flags) {
 
     /** In the order of their goods. */
-    List<RecallFlag> inForce() {
+    List<CertifiedRecall> inForce() {
         return flags.stream()
                 .filter(flag -> !flag.lifted())
-                .sorted(Comparator.comparing((RecallFlag flag) -> flag.target().target())
+                .sorted(Comparator.comparing(
+                                (CertifiedRecall flag) -> flag.target().target())
                         .thenComparingInt(flag -> flag.target().first()))
                 .toList();
     }
 
     /** As it was published. */
-    List<RecallFlag> original() {
+    List<CertifiedRecall> original() {
         return flags.stream().filter(flag -> flag.leafIndex() == id).toList();
     }
 
@@ -31,9 +32,9 @@ record BrandRecall(long id, List<RecallFlag> flags) {
         return Math.max(0, items(original()) - items(inForce()));
     }
 
-    private static long items(List<RecallFlag> flags) {
+    private static long items(List<CertifiedRecall> flags) {
         return flags.stream()
-                .map(RecallFlag::target)
+                .map(CertifiedRecall::target)
                 .filter(target -> target.scope().equals("items"))
                 .mapToLong(target -> target.last() - target.first() + 1L)
                 .sum();

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.recall;
 
-import com.jitrace.app.sync.document.DocumentRepository;
+import com.jitrace.app.sync.document.ChainReferencedDocumentRepository;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.RecallScope;
@@ -14,12 +14,14 @@ import java.util.Optional;
 @ApplicationScoped
 public class LostRecallRestorer {
     private final RecalledGoodsNames recalledGoodsNames;
-    private final DocumentRepository documentRepository;
+    private final ChainReferencedDocumentRepository chainReferencedDocumentRepository;
 
     @Inject
-    LostRecallRestorer(RecalledGoodsNames recalledGoodsNames, DocumentRepository documentRepository) {
+    LostRecallRestorer(
+            RecalledGoodsNames recalledGoodsNames,
+            ChainReferencedDocumentRepository chainReferencedDocumentRepository) {
         this.recalledGoodsNames = recalledGoodsNames;
-        this.documentRepository = documentRepository;
+        this.chainReferencedDocumentRepository = chainReferencedDocumentRepository;
     }
 
     public String subject(RecallScope scope) {
@@ -28,13 +30,17 @@ public class LostRecallRestorer {
 
     /** The chain has only the hash of the brand's text; if the backup lacks the text, consumers read a general one. */
     public RecallStatement withText(RecallStatement lost) {
-        if (lost.doc().flatMap(hash -> documentRepository.document(hash)).isPresent()) {
+        if (lost.doc()
+                .flatMap(hash -> chainReferencedDocumentRepository.document(hash))
+                .isPresent()) {
             return lost;
         }
         RecallNotice notice =
                 general(Language.ENGLISH, Map.of(Language.CHINESE.tag(), general(Language.CHINESE, Map.of())));
         return new RecallStatement(
-                lost.scope(), lost.reason(), Optional.of(documentRepository.storeDocument(notice.json())));
+                lost.scope(),
+                lost.reason(),
+                Optional.of(chainReferencedDocumentRepository.storeDocument(notice.json())));
     }
 
     private static RecallNotice general(Language language, Map<String, RecallNotice> translations) {

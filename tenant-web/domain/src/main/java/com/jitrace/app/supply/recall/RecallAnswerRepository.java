@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.recall;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -30,10 +30,13 @@ class RecallAnswerRepository {
                 .execute(session);
     }
 
-    List<Map.Entry<String, RecallProgress.Reply>> replies(List<RecallFlag> flags) {
+    List<Map.Entry<String, RecallProgress.Reply>> replies(List<CertifiedRecall> flags) {
         return Sql.of(
                         "SELECT party_id, answer, items, answered_at FROM recall_answer WHERE leaf_index IN (?) ORDER BY answered_at",
-                        flags.stream().map(RecallFlag::leafIndex).distinct().toList())
+                        flags.stream()
+                                .map(CertifiedRecall::leafIndex)
+                                .distinct()
+                                .toList())
                 .list(
                         session,
                         row -> Map.entry(

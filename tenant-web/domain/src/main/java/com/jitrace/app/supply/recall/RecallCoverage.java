@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.recall;
 
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import java.util.BitSet;
 import java.util.Map;
 
@@ -12,7 +12,7 @@ import java.util.Map;
  */
 public record RecallCoverage(long blockTime, String document, Map<String, BitSet> items) {
 
-    public boolean covers(ItemName item) {
+    public boolean covers(ItemReference item) {
         BitSet indices = items.get(item.batch());
         return indices != null && indices.get(item.index());
     }

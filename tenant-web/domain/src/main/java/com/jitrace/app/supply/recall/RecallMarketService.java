@@ -3,7 +3,7 @@ package com.jitrace.app.supply.recall;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Countries;
 import com.jitrace.app.geo.MarketLanguages;
-import com.jitrace.app.goods.translation.BrandPhraseRepository;
+import com.jitrace.app.goods.translation.BrandTextTranslationRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -31,7 +31,7 @@ public class RecallMarketService {
 
     private final UnitOfWork unitOfWork;
     private final ReadModelQueries readModelQueries;
-    private final BrandPhraseRepository brandPhraseRepository;
+    private final BrandTextTranslationRepository brandTextTranslationRepository;
     private final RecallQueries recallQueries;
     private final UnitRepository unitRepository;
 
@@ -39,12 +39,12 @@ public class RecallMarketService {
     RecallMarketService(
             UnitOfWork unitOfWork,
             ReadModelQueries readModelQueries,
-            BrandPhraseRepository brandPhraseRepository,
+            BrandTextTranslationRepository brandTextTranslationRepository,
             RecallQueries recallQueries,
             UnitRepository unitRepository) {
         this.unitOfWork = unitOfWork;
         this.readModelQueries = readModelQueries;
-        this.brandPhraseRepository = brandPhraseRepository;
+        this.brandTextTranslationRepository = brandTextTranslationRepository;
         this.recallQueries = recallQueries;
         this.unitRepository = unitRepository;
     }
@@ -66,8 +66,8 @@ public class RecallMarketService {
     /** The tags of the languages that the notice will have, with those of the brand's stored translations. */
     public Set<String> languagesOf(RecallNotice notice) {
         return unitOfWork
-                .inTransaction(() ->
-                        notice.completedFrom(brandPhraseRepository.read(List.of(notice.reason(), notice.remedy()))))
+                .inTransaction(() -> notice.completedFrom(
+                        brandTextTranslationRepository.read(List.of(notice.reason(), notice.remedy()))))
                 .translations()
                 .keySet();
     }

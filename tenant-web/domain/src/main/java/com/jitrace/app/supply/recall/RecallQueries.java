@@ -1,10 +1,10 @@
 package com.jitrace.app.supply.recall;
 
 import com.jitrace.app.goods.catalogue.ProductRepository;
-import com.jitrace.app.sync.readmodel.BatchQueries;
+import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
+import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.ChainLimits;
@@ -28,7 +28,7 @@ public class RecallQueries {
 
     private final Session session;
     private final ProductRepository productRepository;
-    private final BatchQueries batchQueries;
+    private final BatchLotAndProductQueries batchLotAndProductQueries;
     private final UnitRepository unitRepository;
     private final ReadModelQueries readModelQueries;
 
@@ -36,23 +36,23 @@ public class RecallQueries {
     RecallQueries(
             Session session,
             ProductRepository productRepository,
-            BatchQueries batchQueries,
+            BatchLotAndProductQueries batchLotAndProductQueries,
             UnitRepository unitRepository,
             ReadModelQueries readModelQueries) {
         this.session = session;
         this.productRepository = productRepository;
-        this.batchQueries = batchQueries;
+        this.batchLotAndProductQueries = batchLotAndProductQueries;
         this.unitRepository = unitRepository;
         this.readModelQueries = readModelQueries;
     }
 
     /** Oldest first. One with more ranges than an entry can name is divided. */
     List<BrandRecall> ownRecalls() {
-        Map<Long, List<RecallFlag>> byId = new TreeMap<>();
+        Map<Long, List<CertifiedRecall>> byId = new TreeMap<>();
         Map<Long, Integer> inForce = new HashMap<>();
         Map<List<Object>, Long> continued = new HashMap<>();
-        for (RecallFlag flag : session.createQuery(
-                        "from RecallFlag r order by r.id.leafIndex, r.id.part", RecallFlag.class)
+        for (CertifiedRecall flag : session.createQuery(
+                        "from CertifiedRecall r order by r.id.leafIndex, r.id.part", CertifiedRecall.class)
                 .list()) {
             long id = Optional.ofNullable(
                             continued.get(List.<Object>of(flag.leafIndex(), flag.blockTime(), flag.doc())))
@@ -66,16 +66,16 @@ public class RecallQueries {
             }
         }
         return byId.entrySet().stream()
-                .filter(one -> batchQueries.isOwn(one.getValue().getFirst()))
+                .filter(one -> batchLotAndProductQueries.isOwn(one.getValue().getFirst()))
                 .map(one -> new BrandRecall(one.getKey(), one.getValue()))
                 .toList();
     }
 
     /** In a transaction on the brand's database. */
-    public List<RecallCoverage> coverages(Predicate<RecallFlag> wanted) {
+    public List<RecallCoverage> coverages(Predicate<CertifiedRecall> wanted) {
         return readModelQueries.recallsInForce().stream()
                 .filter(wanted)
-                .collect(Collectors.groupingBy(RecallFlag::leafIndex))
+                .collect(Collectors.groupingBy(CertifiedRecall::leafIndex))
                 .values()
                 .stream()
                 .map(flags -> coverageOf(flags))
@@ -98,10 +98,10 @@ public class RecallQueries {
     }
 
     Optional<CertifiedLot> findLot(String id) {
-        return batchQueries.findLot(id);
+        return batchLotAndProductQueries.findLot(id);
     }
 
-    private RecallCoverage coverageOf(List<RecallFlag> flags) {
+    private RecallCoverage coverageOf(List<CertifiedRecall> flags) {
         return new RecallCoverage(
                 flags.getFirst().blockTime(),
                 flags.getFirst().doc(),
@@ -113,11 +113,11 @@ public class RecallQueries {
         return switch (scope) {
             case RecallScope.OfProduct product -> Stream.of(product.product());
             case RecallScope.OfLot lot -> findLot(lot.lot()).stream().map(CertifiedLot::productId);
-            case RecallScope.OfBatch batch -> batchQueries.ofBatches(Stream.of(batch.batch()));
+            case RecallScope.OfBatch batch -> batchLotAndProductQueries.ofBatches(Stream.of(batch.batch()));
             case RecallScope.OfItems some ->
-                batchQueries.ofBatches(some.items().stream().map(BatchItems::batch));
+                batchLotAndProductQueries.ofBatches(some.items().stream().map(BatchItems::batch));
             case RecallScope.OfUnit unit ->
-                batchQueries.ofBatches(
+                batchLotAndProductQueries.ofBatches(
                         unitRepository.packings(unit.unit()).stream().map(step -> step.ref()));
         };
     }

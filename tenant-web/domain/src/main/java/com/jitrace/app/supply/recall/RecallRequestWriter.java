@@ -1,9 +1,9 @@
 package com.jitrace.app.supply.recall;
 
-import com.jitrace.app.goods.translation.BrandPhraseRepository;
-import com.jitrace.app.organisation.approval.ApprovalQuestion;
+import com.jitrace.app.goods.translation.BrandTextTranslationRepository;
+import com.jitrace.app.organisation.approval.ApprovalRequestContent;
 import com.jitrace.app.organisation.approval.ApprovalService;
-import com.jitrace.app.sync.document.DocumentRepository;
+import com.jitrace.app.sync.document.ChainReferencedDocumentRepository;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.RecallScope;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -15,43 +15,44 @@ import java.util.Optional;
 @ApplicationScoped
 class RecallRequestWriter {
     private final ApprovalService approvalService;
-    private final DocumentRepository documentRepository;
+    private final ChainReferencedDocumentRepository chainReferencedDocumentRepository;
     private final RecalledGoodsNames recalledGoodsNames;
     private final RecalledProductNames recalledProductNames;
-    private final BrandPhraseRepository brandPhraseRepository;
+    private final BrandTextTranslationRepository brandTextTranslationRepository;
 
     @Inject
     RecallRequestWriter(
             ApprovalService approvalService,
-            DocumentRepository documentRepository,
+            ChainReferencedDocumentRepository chainReferencedDocumentRepository,
             RecalledGoodsNames recalledGoodsNames,
             RecalledProductNames recalledProductNames,
-            BrandPhraseRepository brandPhraseRepository) {
+            BrandTextTranslationRepository brandTextTranslationRepository) {
         this.recalledProductNames = recalledProductNames;
         this.approvalService = approvalService;
-        this.documentRepository = documentRepository;
+        this.chainReferencedDocumentRepository = chainReferencedDocumentRepository;
         this.recalledGoodsNames = recalledGoodsNames;
-        this.brandPhraseRepository = brandPhraseRepository;
+        this.brandTextTranslationRepository = brandTextTranslationRepository;
     }
 
     /** Stores the notice, and returns what a request says of it. */
     CanonicalJson words(RecallNotice typed) {
-        RecallNotice notice = typed.completedFrom(brandPhraseRepository.read(List.of(typed.reason(), typed.remedy())));
+        RecallNotice notice =
+                typed.completedFrom(brandTextTranslationRepository.read(List.of(typed.reason(), typed.remedy())));
         return CanonicalJson.EMPTY
-                .with(RecallService.NOTICE, documentRepository.storeDocument(notice.json()))
+                .with(RecallService.NOTICE, chainReferencedDocumentRepository.storeDocument(notice.json()))
                 .with("reason", notice.inEveryLanguage(RecallNotice::reason))
                 .with("remedy", notice.inEveryLanguage(RecallNotice::remedy));
     }
 
     /** The stored notice with this hash. */
     Optional<RecallNotice> notice(String hash) {
-        return documentRepository.document(hash).map(RecallNotice::of);
+        return chainReferencedDocumentRepository.document(hash).map(RecallNotice::of);
     }
 
     /** Returns the id of the request. */
     String ask(String kind, RecallScope scope, CanonicalJson content) {
         return approvalService
-                .ask(new ApprovalQuestion(kind, recalledGoodsNames.subject(scope), content))
+                .ask(new ApprovalRequestContent(kind, recalledGoodsNames.subject(scope), content))
                 .id();
     }
 

@@ -2,8 +2,8 @@ package com.jitrace.app.supply.recall;
 
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.supply.trace.TraceOrigin;
+import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.RecallScope;
 import jakarta.enterprise.context.Dependent;
@@ -26,8 +26,8 @@ class RecallScopeResolver {
     }
 
     /** What a recall by this name has left in force. Items are lifted with a unit only if they were recalled with the same words. */
-    static List<RecallScope> toLift(List<RecallScope> named, List<RecallFlag> inForce) {
-        List<RecallFlag> own = inForce.stream()
+    static List<RecallScope> toLift(List<RecallScope> named, List<CertifiedRecall> inForce) {
+        List<CertifiedRecall> own = inForce.stream()
                 .filter(flag -> Set.of("lot", "unit").contains(flag.target().scope())
                         && named.contains(RecalledGoodsNames.scope(List.of(flag))))
                 .toList();
@@ -35,7 +35,7 @@ class RecallScopeResolver {
                 .map(flag -> RecalledGoodsNames.scope(List.of(flag)))
                 .distinct()
                 .toList());
-        Set<String> notices = own.stream().map(RecallFlag::doc).collect(Collectors.toSet());
+        Set<String> notices = own.stream().map(CertifiedRecall::doc).collect(Collectors.toSet());
         boolean emptied = named.stream().allMatch(RecallScope.OfItems.class::isInstance);
         ItemSet recalled = ItemSet.of(inForce.stream()
                 .filter(flag -> flag.target().scope().equals("items") && (emptied || notices.contains(flag.doc())))

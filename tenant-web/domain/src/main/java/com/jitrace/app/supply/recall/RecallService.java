@@ -5,8 +5,8 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
@@ -196,8 +196,8 @@ public class RecallService {
     }
 
     private Published published(BrandRecall recall) {
-        List<RecallFlag> flags = recall.original();
-        List<RecallFlag> inForce = recall.inForce();
+        List<CertifiedRecall> flags = recall.original();
+        List<CertifiedRecall> inForce = recall.inForce();
         RecallScope scope = RecalledGoodsNames.scope(inForce.isEmpty() ? flags : inForce);
         return new Published(
                 flags.getFirst().leafIndex(),

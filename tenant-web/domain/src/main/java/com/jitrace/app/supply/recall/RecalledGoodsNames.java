@@ -5,8 +5,8 @@ import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
-import com.jitrace.app.sync.readmodel.BatchQueries;
-import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
+import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.RecallScope;
 import jakarta.enterprise.context.Dependent;
@@ -24,7 +24,7 @@ class RecalledGoodsNames {
     private final UnitLabelRepository unitLabelRepository;
     private final ProductRepository productRepository;
     private final RecallScopeResolver recallScopeResolver;
-    private final BatchQueries batchQueries;
+    private final BatchLotAndProductQueries batchLotAndProductQueries;
 
     @Inject
     RecalledGoodsNames(
@@ -32,18 +32,18 @@ class RecalledGoodsNames {
             UnitLabelRepository unitLabelRepository,
             ProductRepository productRepository,
             RecallScopeResolver recallScopeResolver,
-            BatchQueries batchQueries) {
+            BatchLotAndProductQueries batchLotAndProductQueries) {
 
         this.lotRepository = lotRepository;
         this.unitLabelRepository = unitLabelRepository;
         this.productRepository = productRepository;
         this.recallScopeResolver = recallScopeResolver;
-        this.batchQueries = batchQueries;
+        this.batchLotAndProductQueries = batchLotAndProductQueries;
     }
 
     /** The goods of one entry's flags. An entry has several flags only when it names items. */
-    static RecallScope scope(List<RecallFlag> flags) {
-        RecallFlag.Target first = flags.getFirst().target();
+    static RecallScope scope(List<CertifiedRecall> flags) {
+        CertifiedRecall.Target first = flags.getFirst().target();
         return switch (first.scope()) {
             case "product" -> new RecallScope.OfProduct(first.target());
             case "batch" -> new RecallScope.OfBatch(first.target());
@@ -51,7 +51,7 @@ class RecalledGoodsNames {
             case "unit" -> new RecallScope.OfUnit(first.target());
             default ->
                 new RecallScope.OfItems(new GoodsSelection.OfRanges(flags.stream()
-                                .map(RecallFlag::target)
+                                .map(CertifiedRecall::target)
                                 .map(items -> new GoodsSelection.Range(items.target(), items.first(), items.last()))
                                 .toList())
                         .items());
@@ -90,7 +90,7 @@ class RecalledGoodsNames {
     List<RecallScope> named(String label, Optional<String> product) {
         List<RecallScope> found = lotRepository.labelled(label).stream()
                 .filter(lot -> product.map(lot.productId()::equals).orElse(true))
-                .filter(lot -> batchQueries.findLot(lot.id()).isPresent())
+                .filter(lot -> batchLotAndProductQueries.findLot(lot.id()).isPresent())
                 .<RecallScope>map(lot -> new RecallScope.OfLot(lot.id()))
                 .toList();
         return found.isEmpty()

@@ -4,8 +4,8 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.goods.adoption.AdoptedBatchQueries;
 import com.jitrace.app.goods.code.CodeBatchRepository;
-import com.jitrace.app.goods.code.CodeRevealService;
-import com.jitrace.app.goods.code.CodeRevealService.CodePurpose;
+import com.jitrace.app.goods.code.ItemCodeAccessService;
+import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
@@ -62,7 +62,7 @@ class RecalledCodeFinder {
             .build();
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
-    private final CodeRevealService codeRevealService;
+    private final ItemCodeAccessService itemCodeAccessService;
     private final Clock clock;
     private final AdoptedBatchQueries adoptedBatchQueries;
     private final CodeBatchRepository codeBatchRepository;
@@ -72,14 +72,14 @@ class RecalledCodeFinder {
     RecalledCodeFinder(
             Databases databases,
             ReadModelQueries readModelQueries,
-            CodeRevealService codeRevealService,
+            ItemCodeAccessService itemCodeAccessService,
             Clock clock,
             AdoptedBatchQueries adoptedBatchQueries,
             CodeBatchRepository codeBatchRepository,
             RecalledItemQueries recalledItemQueries) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
-        this.codeRevealService = codeRevealService;
+        this.itemCodeAccessService = itemCodeAccessService;
         this.clock = clock;
         this.adoptedBatchQueries = adoptedBatchQueries;
         this.codeBatchRepository = codeBatchRepository;
@@ -132,8 +132,8 @@ class RecalledCodeFinder {
     private RecalledCodeFilter filter(OrganisationId brand, Map<String, BitSet> items) {
         LongStream.Builder hashes = LongStream.builder();
         items.forEach((ref, indexes) -> {
-            CodeRevealService.RevealedCodes codes =
-                    codeRevealService.openOwn(brand, CodePurpose.RECALL_FILTER, ref, indexes.cardinality());
+            ItemCodeAccessService.RevealedCodes codes =
+                    itemCodeAccessService.openOwn(brand, CodePurpose.RECALL_FILTER, ref, indexes.cardinality());
             indexes.stream().forEach(index -> {
                 hashes.add(RecalledCodeFilter.hash(codes.code(index)));
                 codes.serial(index).ifPresent(serial -> hashes.add(RecalledCodeFilter.hash(serial.name())));

@@ -3,11 +3,11 @@ package com.jitrace.app.supply.receiving;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
 import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.GatePartStatus;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.GateScannedGoods;
-import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.gate.ReceivingGate;
-import com.jitrace.app.sync.document.DocumentRepository;
+import com.jitrace.app.sync.document.ChainReferencedDocumentRepository;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
@@ -44,7 +44,7 @@ class GateDecisionLog {
 
     private final Outbox outbox;
     private final Clock clock;
-    private final DocumentRepository documentRepository;
+    private final ChainReferencedDocumentRepository chainReferencedDocumentRepository;
     private final IdGenerator idGenerator;
     private final GatePartStateRepository gatePartStateRepository;
     private final GateScanRepository gateScanRepository;
@@ -53,13 +53,13 @@ class GateDecisionLog {
     GateDecisionLog(
             Outbox outbox,
             Clock clock,
-            DocumentRepository documentRepository,
+            ChainReferencedDocumentRepository chainReferencedDocumentRepository,
             IdGenerator idGenerator,
             GatePartStateRepository gatePartStateRepository,
             GateScanRepository gateScanRepository) {
         this.outbox = outbox;
         this.clock = clock;
-        this.documentRepository = documentRepository;
+        this.chainReferencedDocumentRepository = chainReferencedDocumentRepository;
         this.idGenerator = idGenerator;
         this.gatePartStateRepository = gatePartStateRepository;
         this.gateScanRepository = gateScanRepository;
@@ -83,7 +83,7 @@ class GateDecisionLog {
                 Optional.of(entry.overrules()).filter(id -> !id.isEmpty()),
                 clock.millis(),
                 who);
-        String doc = documentRepository.storeDocument(GateScan.document(verdict, gate.lastDoc()));
+        String doc = chainReferencedDocumentRepository.storeDocument(GateScan.document(verdict, gate.lastDoc()));
         EventDetails details = EventDetails.none()
                 .withAt(entry.scan().at())
                 .withPlace(EventPlace.of(gate.region()))
@@ -129,7 +129,7 @@ class GateDecisionLog {
         }
         if (entry.decision().isAccepted() || entry.is(GateRefusalReason.OPENED)) {
             List<GatePartFacts> staying = entry.parts().stream()
-                    .filter(part -> part.standing().state() != PartState.IN)
+                    .filter(part -> part.standing().state() != GatePartStatus.IN)
                     .toList();
             return staying.isEmpty()
                     ? List.of(receipt)

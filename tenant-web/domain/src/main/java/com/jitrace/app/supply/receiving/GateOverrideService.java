@@ -6,20 +6,20 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalHandler;
-import com.jitrace.app.organisation.approval.ApprovalQuestion;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
+import com.jitrace.app.organisation.approval.ApprovalRequestContent;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.GatePartItem;
+import com.jitrace.app.supply.decision.GatePartStatus;
 import com.jitrace.app.supply.decision.GateRefusalReason;
-import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
-import com.jitrace.app.supply.gate.GatePartRepository;
+import com.jitrace.app.supply.gate.GatePartNumberRepository;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.gate.ReceivingGateRepository;
 import com.jitrace.app.supply.specification.SpecificationCharacteristic;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -57,9 +57,9 @@ public class GateOverrideService implements ApprovalHandler {
     private final ApprovalService approvalService;
     private final CurrentUser user;
     private final ProductRepository productRepository;
-    private final GatePartRepository gatePartRepository;
+    private final GatePartNumberRepository gatePartNumberRepository;
     private final ReceivingGateRepository receivingGateRepository;
-    private final GateLookupQueries gateLookupQueries;
+    private final GateForScanQueries gateForScanQueries;
     private final GateScanRepository gateScanRepository;
 
     @Inject
@@ -70,9 +70,9 @@ public class GateOverrideService implements ApprovalHandler {
             ApprovalService approvalService,
             CurrentUser user,
             ProductRepository productRepository,
-            GatePartRepository gatePartRepository,
+            GatePartNumberRepository gatePartNumberRepository,
             ReceivingGateRepository receivingGateRepository,
-            GateLookupQueries gateLookupQueries,
+            GateForScanQueries gateForScanQueries,
             GateScanRepository gateScanRepository) {
         this.databases = databases;
         this.partFactCollector = partFactCollector;
@@ -80,9 +80,9 @@ public class GateOverrideService implements ApprovalHandler {
         this.approvalService = approvalService;
         this.user = user;
         this.productRepository = productRepository;
-        this.gatePartRepository = gatePartRepository;
+        this.gatePartNumberRepository = gatePartNumberRepository;
         this.receivingGateRepository = receivingGateRepository;
-        this.gateLookupQueries = gateLookupQueries;
+        this.gateForScanQueries = gateForScanQueries;
         this.gateScanRepository = gateScanRepository;
     }
 
@@ -117,7 +117,7 @@ public class GateOverrideService implements ApprovalHandler {
                     .with(ApprovalRequest.WRONG, wrong(self, item));
             String subject = item.ref() + "/" + item.index();
             return new Asked(approvalService
-                    .ask(new ApprovalQuestion(KIND, subject, content))
+                    .ask(new ApprovalRequestContent(KIND, subject, content))
                     .id());
         });
     }
@@ -134,7 +134,7 @@ public class GateOverrideService implements ApprovalHandler {
             receivingGateRepository.lockAll();
             return partFactCollector
                     .now(self, name.group(1), Integer.parseInt(name.group(2)))
-                    .filter(part -> part.standing().state() == PartState.ASIDE)
+                    .filter(part -> part.standing().state() == GatePartStatus.ASIDE)
                     .flatMap(part -> judge(self, part));
         });
         return judged.map(scan -> ask(scan.id(), words)).orElseGet(() -> new NotAsked("receiving.override-old"));
@@ -144,8 +144,8 @@ public class GateOverrideService implements ApprovalHandler {
     private Optional<GateScan> judge(OrganisationParties self, GatePartFacts part) {
         String gate =
                 gateScanRepository.find(part.standing().scan()).orElseThrow().gateId();
-        GateDecision decision = part.decision(gatePartRepository.expectation(gate));
-        return gateLookupQueries
+        GateDecision decision = part.decision(gatePartNumberRepository.expectation(gate));
+        return gateForScanQueries
                 .lockGate(gate)
                 .filter(open -> decision.isOverridable())
                 .map(open -> gateDecisionLog.enter(
@@ -157,7 +157,7 @@ public class GateOverrideService implements ApprovalHandler {
                                         part.item().ref() + "/" + part.item().index(), ""),
                                 Optional.of(part.item()),
                                 decision,
-                                List.of(part.becomes(PartState.ASIDE, decision.reasons())),
+                                List.of(part.becomes(GatePartStatus.ASIDE, decision.reasons())),
                                 "",
                                 "")));
     }
@@ -189,9 +189,9 @@ public class GateOverrideService implements ApprovalHandler {
         GatePartItem item = scan.item().get();
         GatePartFacts part =
                 partFactCollector.now(self, item.ref(), item.index()).orElseThrow();
-        List<GateRefusalReason> now =
-                part.decision(gatePartRepository.expectation(scan.gateId())).reasons();
-        if (part.standing().state() != PartState.ASIDE) {
+        List<GateRefusalReason> now = part.decision(gatePartNumberRepository.expectation(scan.gateId()))
+                .reasons();
+        if (part.standing().state() != GatePartStatus.ASIDE) {
             return Optional.of("receiving.override-old");
         }
         if (!now.stream().allMatch(GateRefusalReason::isOverridable)) {
@@ -226,7 +226,7 @@ public class GateOverrideService implements ApprovalHandler {
                     gateScanRepository.find(request.content().text("scan")).orElseThrow();
             GatePartItem item = scan.item().orElseThrow();
             List<GatePartFacts> part = partFactCollector.certified(self, item.ref(), item.index());
-            return gateLookupQueries.movementAt(scan.gateId(), AuthorisedAct.RECEIVE, item.goods(), part);
+            return gateForScanQueries.movementAt(scan.gateId(), AuthorisableAct.RECEIVE, item.goods(), part);
         });
         return receipt.flatMap(one -> partFactCollector.refusal(self.organisation(), one))
                 .map(refusal -> new Hindered(refusal.code(), refusal.textArguments()));
@@ -239,7 +239,7 @@ public class GateOverrideService implements ApprovalHandler {
                 decider.organisation(), content.text("brandParty"), new HashSet<>(content.texts("parties")));
         receivingGateRepository.lockAll();
         GateScan scan = gateScanRepository.find(content.text("scan")).orElseThrow();
-        Optional<ReceivingGate> gate = gateLookupQueries.lockGate(scan.gateId());
+        Optional<ReceivingGate> gate = gateForScanQueries.lockGate(scan.gateId());
         if (gate.isEmpty()) {
             return new Hindered("receiving.no-gate", "");
         }
@@ -261,7 +261,7 @@ public class GateOverrideService implements ApprovalHandler {
                         gateDecisionLog.later(scan.seen(), scan.measured()),
                         scan.item(),
                         GateDecision.because(List.of()),
-                        List.of(part.becomes(PartState.IN, List.of())),
+                        List.of(part.becomes(GatePartStatus.IN, List.of())),
                         content.text("words"),
                         scan.id()));
         return new Executed("submission:" + entered.outboxId());

@@ -2,10 +2,10 @@ package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.GatePartItem;
+import com.jitrace.app.supply.decision.GatePartStatus;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.GateScanFacts;
-import com.jitrace.app.supply.decision.PartState;
-import com.jitrace.app.supply.gate.GatePartNumbers;
+import com.jitrace.app.supply.gate.GatePartNumberCoverage;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.IndexRanges;
@@ -34,12 +34,12 @@ record GatePartFacts(
         return facts.where().isPastTheGate() ? facts : facts.with(standing.lasting());
     }
 
-    GateDecision decision(GatePartNumbers expected) {
+    GateDecision decision(GatePartNumberCoverage expected) {
         return GateDecision.of(allFacts(), expected);
     }
 
     /** The reasons against it when it arrives with its unit. */
-    List<GateRefusalReason> ownReasons(GatePartNumbers expected) {
+    List<GateRefusalReason> ownReasons(GatePartNumberCoverage expected) {
         return decision(expected).reasons().stream()
                 .filter(reason -> reason != GateRefusalReason.IN_UNIT)
                 .toList();
@@ -53,7 +53,7 @@ record GatePartFacts(
     /** False once a gate has decided about its present delivery. */
     boolean isUndecided() {
         return !facts.where().isPastTheGate()
-                && (standing.state() == PartState.UNSEEN || standing.state() == PartState.RETURNED);
+                && (standing.state() == GatePartStatus.UNSEEN || standing.state() == GatePartStatus.RETURNED);
     }
 
     GatePartFacts with(GatePartState next) {
@@ -65,12 +65,12 @@ record GatePartFacts(
     }
 
     /** A part that comes in leaves its findings behind: a person has answered for them. */
-    GatePartFacts becomes(PartState state, List<GateRefusalReason> reasons) {
+    GatePartFacts becomes(GatePartStatus state, List<GateRefusalReason> reasons) {
         return with(new GatePartState(
                 state,
                 reasons,
                 standing.sample(),
-                state == PartState.IN ? List.of() : standing.findings(),
+                state == GatePartStatus.IN ? List.of() : standing.findings(),
                 standing.scan()));
     }
 

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.supply.decision.GatePartStatus;
 import com.jitrace.app.supply.decision.GateRefusalReason;
-import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,12 +12,12 @@ import java.util.stream.Stream;
  * @param scan id of the newest decision, or ""
  */
 record GatePartState(
-        PartState state,
+        GatePartStatus state,
         List<GateRefusalReason> reasons,
         Sample sample,
         List<SpecificationDeviation> findings,
         String scan) {
-    static final GatePartState UNSEEN = new GatePartState(PartState.UNSEEN, List.of(), Sample.NONE, List.of(), "");
+    static final GatePartState UNSEEN = new GatePartState(GatePartStatus.UNSEEN, List.of(), Sample.NONE, List.of(), "");
 
     enum Sample {
         NONE,

@@ -4,10 +4,10 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.GatePartItem;
+import com.jitrace.app.supply.decision.GatePartStatus;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.GateScanFacts;
 import com.jitrace.app.supply.decision.GateVerdictKind;
-import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.hold.PartHold;
@@ -96,7 +96,7 @@ class GatePartStateRepository {
                                 new Row(
                                         row.getString("sender"),
                                         new GatePartState(
-                                                PartState.valueOf(row.getString("state")),
+                                                GatePartStatus.valueOf(row.getString("state")),
                                                 GateScan.reasons(row.getString("reasons")),
                                                 GatePartState.Sample.valueOf(row.getString("sample")),
                                                 SpecificationDeviation.read(row.getString("findings")),
@@ -121,10 +121,10 @@ class GatePartStateRepository {
 
     /** A part that moves and is neither in nor sent back was taken out of its unit. */
     private static GateScanFacts.Whereabouts destination(GatePartState standing) {
-        if (standing.state() == PartState.RETURNED) {
+        if (standing.state() == GatePartStatus.RETURNED) {
             return GateScanFacts.Whereabouts.ELSEWHERE;
         }
-        return standing.state() == PartState.IN || standing.reasons().contains(GateRefusalReason.PUT_ASIDE)
+        return standing.state() == GatePartStatus.IN || standing.reasons().contains(GateRefusalReason.PUT_ASIDE)
                 ? GateScanFacts.Whereabouts.HERE
                 : GateScanFacts.Whereabouts.ARRIVING;
     }
@@ -142,7 +142,7 @@ class GatePartStateRepository {
     void awaitMeasurement(ReceivingGate gate, GatePartFacts part, long now) {
         write(
                 List.of(part.with(part.standing().with(GatePartState.Sample.DUE))
-                        .becomes(PartState.MEASURE, List.of())),
+                        .becomes(GatePartStatus.MEASURE, List.of())),
                 Sql.of("?, ?, 0, ?", gate.id(), part.standing().scan(), now));
     }
 

@@ -6,19 +6,19 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.GatePartItem;
+import com.jitrace.app.supply.decision.GatePartStatus;
 import com.jitrace.app.supply.decision.GatePartUnit;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.GateScanFacts;
 import com.jitrace.app.supply.decision.GateScannedGoods;
-import com.jitrace.app.supply.decision.PartState;
-import com.jitrace.app.supply.gate.GatePartNumbers;
-import com.jitrace.app.supply.gate.GatePartRepository;
+import com.jitrace.app.supply.gate.GatePartNumberCoverage;
+import com.jitrace.app.supply.gate.GatePartNumberRepository;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.gate.ReceivingGateRepository;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -58,7 +58,7 @@ public class GateReturnService {
     private final PartFactCollector partFactCollector;
     private final UnitFactCollector unitFactCollector;
     private final GateDecisionLog gateDecisionLog;
-    private final GatePartRepository gatePartRepository;
+    private final GatePartNumberRepository gatePartNumberRepository;
     private final ReceivingGateRepository receivingGateRepository;
     private final PartRepository partRepository;
     private final GateCountRepository gateCountRepository;
@@ -71,7 +71,7 @@ public class GateReturnService {
             PartFactCollector partFactCollector,
             UnitFactCollector unitFactCollector,
             GateDecisionLog gateDecisionLog,
-            GatePartRepository gatePartRepository,
+            GatePartNumberRepository gatePartNumberRepository,
             ReceivingGateRepository receivingGateRepository,
             PartRepository partRepository,
             GateCountRepository gateCountRepository,
@@ -81,7 +81,7 @@ public class GateReturnService {
         this.partFactCollector = partFactCollector;
         this.unitFactCollector = unitFactCollector;
         this.gateDecisionLog = gateDecisionLog;
-        this.gatePartRepository = gatePartRepository;
+        this.gatePartNumberRepository = gatePartNumberRepository;
         this.receivingGateRepository = receivingGateRepository;
         this.partRepository = partRepository;
         this.gateCountRepository = gateCountRepository;
@@ -99,7 +99,7 @@ public class GateReturnService {
             return new NotCleared("receiving.words");
         }
         OrganisationParties self = partFactCollector.self(unitOfWork.user().organisation());
-        Optional<MovementRefusal> refusal = refusal(self, AuthorisedAct.SHIP, () -> waiting(self, goods));
+        Optional<MovementRefusal> refusal = refusal(self, AuthorisableAct.SHIP, () -> waiting(self, goods));
         if (refusal.isPresent()) {
             return new NotCleared(refusal.get());
         }
@@ -129,7 +129,7 @@ public class GateReturnService {
 
     /** Asks the rules for movements, before the gates are locked. */
     private Optional<MovementRefusal> refusal(
-            OrganisationParties self, AuthorisedAct act, Supplier<Optional<WaitingGoods>> find) {
+            OrganisationParties self, AuthorisableAct act, Supplier<Optional<WaitingGoods>> find) {
         Optional<GateMovement> movement = unitOfWork.inDatabaseOf(
                 self.organisation(),
                 () -> find.get()
@@ -150,7 +150,7 @@ public class GateReturnService {
 
     static boolean lies(GatePartFacts part) {
         return part.isArriving()
-                ? part.standing().state() != PartState.UNSEEN
+                ? part.standing().state() != GatePartStatus.UNSEEN
                 : part.facts().where() == GateScanFacts.Whereabouts.HERE
                         && part.standing().reasons().contains(GateRefusalReason.PUT_ASIDE);
     }
@@ -170,7 +170,7 @@ public class GateReturnService {
         }
         List<GatePartFacts> gone = parts.stream()
                 .map(part -> part.becomes(
-                        PartState.RETURNED,
+                        GatePartStatus.RETURNED,
                         GateDecision.because(part.standing().lasting())
                                 .and(List.of(GateRefusalReason.SENT_BACK))
                                 .reasons()))
@@ -192,7 +192,7 @@ public class GateReturnService {
     /** Opens a unit that was put aside. Its good parts come in if their sample is measured; all others stay at the gate, loose. */
     public Outcome open(String unit) {
         OrganisationParties self = partFactCollector.self(unitOfWork.user().organisation());
-        Optional<MovementRefusal> refusal = refusal(self, AuthorisedAct.RECEIVE, () -> waiting(self, unit));
+        Optional<MovementRefusal> refusal = refusal(self, AuthorisableAct.RECEIVE, () -> waiting(self, unit));
         if (refusal.isPresent()) {
             return new NotCleared(refusal.get());
         }
@@ -216,7 +216,7 @@ public class GateReturnService {
                 || unit.parts().stream().anyMatch(part -> !part.facts().authorisedNow())) {
             return new NotCleared("receiving.open-never");
         }
-        GatePartNumbers expected = gatePartRepository.expectation(gate.id());
+        GatePartNumberCoverage expected = gatePartNumberRepository.expectation(gate.id());
         GateSampler sample = new GateSampler(partRepository, gateCountRepository, gate);
         List<GatePartFacts> good = unit.good(expected);
         boolean in = !good.isEmpty() && sample.missing(good) == 0;
@@ -227,9 +227,11 @@ public class GateReturnService {
                 .map(part -> {
                     List<GateRefusalReason> own = part.ownReasons(expected);
                     if (!own.isEmpty()) {
-                        return part.loose().becomes(PartState.ASIDE, own);
+                        return part.loose().becomes(GatePartStatus.ASIDE, own);
                     }
-                    return in ? part.becomes(PartState.IN, own) : part.loose().becomes(PartState.FETCH, own);
+                    return in
+                            ? part.becomes(GatePartStatus.IN, own)
+                            : part.loose().becomes(GatePartStatus.FETCH, own);
                 })
                 .toList();
         GatePartUnit arrival = unit.arrival(expected);

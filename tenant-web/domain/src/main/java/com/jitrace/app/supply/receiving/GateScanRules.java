@@ -1,14 +1,14 @@
 package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.GatePartStatus;
 import com.jitrace.app.supply.decision.GatePartUnit;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.GateScanFacts;
 import com.jitrace.app.supply.decision.GateScanInput;
 import com.jitrace.app.supply.decision.GateUnitDecision;
-import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
-import com.jitrace.app.supply.gate.GatePartNumbers;
+import com.jitrace.app.supply.gate.GatePartNumberCoverage;
 import com.jitrace.app.supply.specification.Specification;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.Optional;
  *
  * @param refused whether a rule for movements refuses the receipt
  */
-record GateScanRules(GateSampler sample, GatePartNumbers expected, GateScanInput scan, boolean refused) {
+record GateScanRules(GateSampler sample, GatePartNumberCoverage expected, GateScanInput scan, boolean refused) {
     /**
      * The result.
      *
@@ -81,7 +81,7 @@ record GateScanRules(GateSampler sample, GatePartNumbers expected, GateScanInput
         boolean changes = switch (part.facts().where()) {
             case ARRIVING -> true;
             case ARRIVING_IN_UNIT -> demanded.isPresent();
-            case ELSEWHERE -> !measured.isEmpty() && standing.state() != PartState.RETURNED;
+            case ELSEWHERE -> !measured.isEmpty() && standing.state() != GatePartStatus.RETURNED;
             case HERE, BUILT_IN, ENDED -> false;
         };
 
@@ -106,7 +106,7 @@ record GateScanRules(GateSampler sample, GatePartNumbers expected, GateScanInput
         return new Ruling(
                 decision,
                 List.of(part.with(part.standing().with(GatePartState.Sample.DUE))
-                        .becomes(PartState.MEASURE, decision.reasons())),
+                        .becomes(GatePartStatus.MEASURE, decision.reasons())),
                 List.of(),
                 0);
     }

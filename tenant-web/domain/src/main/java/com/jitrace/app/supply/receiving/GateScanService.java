@@ -19,8 +19,8 @@ import com.jitrace.app.supply.decision.GateScanFacts;
 import com.jitrace.app.supply.decision.GateScanInput;
 import com.jitrace.app.supply.decision.GateScannedGoods;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
-import com.jitrace.app.supply.gate.GatePartNumbers;
-import com.jitrace.app.supply.gate.GatePartRepository;
+import com.jitrace.app.supply.gate.GatePartNumberCoverage;
+import com.jitrace.app.supply.gate.GatePartNumberRepository;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.part.PartMakerQueries;
 import com.jitrace.app.supply.part.PartRepository;
@@ -29,7 +29,7 @@ import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.EventGoods;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -85,13 +85,13 @@ public class GateScanService {
     private final PartFactCollector partFactCollector;
     private final GateDecisionLog gateDecisionLog;
     private final RepeatedCodeHandler repeatedCodeHandler;
-    private final GatePartRepository gatePartRepository;
+    private final GatePartNumberRepository gatePartNumberRepository;
     private final PartMakerQueries partMakerQueries;
     private final PartRepository partRepository;
     private final GateCountRepository gateCountRepository;
     private final GatePartStateRepository gatePartStateRepository;
-    private final GateLookupQueries gateLookupQueries;
-    private final WaitingScanRepository waitingScanRepository;
+    private final GateForScanQueries gateForScanQueries;
+    private final WaitingGateScanRepository waitingGateScanRepository;
     private final GateScanRepository gateScanRepository;
 
     @Inject
@@ -102,13 +102,13 @@ public class GateScanService {
             PartFactCollector partFactCollector,
             GateDecisionLog gateDecisionLog,
             RepeatedCodeHandler repeatedCodeHandler,
-            GatePartRepository gatePartRepository,
+            GatePartNumberRepository gatePartNumberRepository,
             PartMakerQueries partMakerQueries,
             PartRepository partRepository,
             GateCountRepository gateCountRepository,
             GatePartStateRepository gatePartStateRepository,
-            GateLookupQueries gateLookupQueries,
-            WaitingScanRepository waitingScanRepository,
+            GateForScanQueries gateForScanQueries,
+            WaitingGateScanRepository waitingGateScanRepository,
             GateScanRepository gateScanRepository) {
         this.repeatedCodeHandler = repeatedCodeHandler;
         this.unitOfWork = unitOfWork;
@@ -116,13 +116,13 @@ public class GateScanService {
         this.codeLookup = codeLookup;
         this.partFactCollector = partFactCollector;
         this.gateDecisionLog = gateDecisionLog;
-        this.gatePartRepository = gatePartRepository;
+        this.gatePartNumberRepository = gatePartNumberRepository;
         this.partMakerQueries = partMakerQueries;
         this.partRepository = partRepository;
         this.gateCountRepository = gateCountRepository;
         this.gatePartStateRepository = gatePartStateRepository;
-        this.gateLookupQueries = gateLookupQueries;
-        this.waitingScanRepository = waitingScanRepository;
+        this.gateForScanQueries = gateForScanQueries;
+        this.waitingGateScanRepository = waitingGateScanRepository;
         this.gateScanRepository = gateScanRepository;
     }
 
@@ -145,7 +145,7 @@ public class GateScanService {
             MovementRuleResult ofRules = ruling(who.organisation(), seen);
             Answer answer = unitOfWork.inDatabaseOf(
                     who.organisation(),
-                    () -> gateLookupQueries
+                    () -> gateForScanQueries
                             .lockGate(gate)
                             .map(held -> one(held, asked, seen, ofRules))
                             .orElseGet(NoGate::new));
@@ -170,11 +170,11 @@ public class GateScanService {
     }
 
     /** Judges those of these scans whose records have come. A good part is not accepted until it is fetched from among the others and scanned. */
-    void judgeAgain(OrganisationId organisation, List<WaitingScanRepository.WaitingScan> scans) {
+    void judgeAgain(OrganisationId organisation, List<WaitingGateScanRepository.WaitingScan> scans) {
         OrganisationParties self = partFactCollector.self(organisation);
         Map<String, Code> codes = codeLookup.read(
                 organisation,
-                scans.stream().map(WaitingScanRepository.WaitingScan::seen).toList());
+                scans.stream().map(WaitingGateScanRepository.WaitingScan::seen).toList());
         scans.stream().filter(waiting -> codes.containsKey(waiting.seen())).forEach(waiting -> {
             Asked asked = new Asked(
                     new SignedInUser(waiting.accountId(), organisation.value(), "JiTrace", "", Set.of(Role.CLERK)),
@@ -187,15 +187,15 @@ public class GateScanService {
                 MovementRuleResult ofRules = ruling(organisation, seen);
                 unitOfWork.inDatabaseOf(
                         organisation,
-                        () -> gateLookupQueries
+                        () -> gateForScanQueries
                                 .lockGate(waiting.gateId())
                                 .filter(gate -> gatePartStateRepository
                                         .complete(seen.part(), seen.height())
                                         .getFirst()
                                         .isUndecided())
-                                .filter(gate -> waitingScanRepository.remove(waiting.seenHash()))
+                                .filter(gate -> waitingGateScanRepository.remove(waiting.seenHash()))
                                 .map(gate -> judge(gate, asked, seen, ofRules) instanceof Decided)
-                                .orElseGet(() -> waitingScanRepository.remove(waiting.seenHash())));
+                                .orElseGet(() -> waitingGateScanRepository.remove(waiting.seenHash())));
             }
         });
     }
@@ -217,7 +217,7 @@ public class GateScanService {
             long height,
             GateScanFacts otherwise,
             List<GatePartFacts> part,
-            GatePartNumbers expected,
+            GatePartNumberCoverage expected,
             Optional<GateUnitFacts> unit,
             List<String> products,
             Optional<GateMovement> receipt,
@@ -242,7 +242,7 @@ public class GateScanService {
         List<GatePartFacts> part = item.map(
                         found -> partFactCollector.certified(asked.self(), found.ref(), found.index()))
                 .orElse(List.of());
-        GatePartNumbers expected = gatePartRepository.expectation(gate);
+        GatePartNumberCoverage expected = gatePartNumberRepository.expectation(gate);
         GateScanFacts otherwise = nothingKnown(reading, asked.scan().seen());
         boolean lacksRecord = part.isEmpty()
                 ? unit.isEmpty()
@@ -265,20 +265,20 @@ public class GateScanService {
                         .distinct()
                         .toList(),
                 receipt(gate, part, unit),
-                lacksRecord && asked.scan().seen().length() <= WaitingScanRepository.SEEN_CHARACTERS_MAX);
+                lacksRecord && asked.scan().seen().length() <= WaitingGateScanRepository.SEEN_CHARACTERS_MAX);
     }
 
     private Optional<GateMovement> receipt(String gate, List<GatePartFacts> part, Optional<GateUnitFacts> unit) {
         if (unit.isPresent()) {
-            return gateLookupQueries.movementAt(
+            return gateForScanQueries.movementAt(
                     gate,
-                    AuthorisedAct.RECEIVE,
+                    AuthorisableAct.RECEIVE,
                     EventGoods.unit(unit.get().id()),
                     unit.get().parts());
         }
         return part.isEmpty()
                 ? Optional.empty()
-                : gateLookupQueries.movementAt(gate, AuthorisedAct.RECEIVE, GatePartFacts.goods(part), part);
+                : gateForScanQueries.movementAt(gate, AuthorisableAct.RECEIVE, GatePartFacts.goods(part), part);
     }
 
     private Answer one(ReceivingGate gate, Asked asked, Seen seen, MovementRuleResult ofRules) {
@@ -341,7 +341,7 @@ public class GateScanService {
         Decided decided =
                 store(gate, asked, part, waiting.map(GateScanRules.Ruling::only).orElse(ruling), ofRules);
         if (waiting.isPresent()) {
-            waitingScanRepository.add(
+            waitingGateScanRepository.add(
                     ScannedLabelText.code(asked.scan().seen())
                             .map(Code::value)
                             .orElse(asked.scan().seen()),

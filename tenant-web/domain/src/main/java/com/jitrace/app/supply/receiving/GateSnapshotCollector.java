@@ -3,15 +3,15 @@ package com.jitrace.app.supply.receiving;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.CodeRevealService;
-import com.jitrace.app.goods.code.CodeRevealService.CodePurpose;
+import com.jitrace.app.goods.code.ItemCodeAccessService;
+import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.GatePartStatus;
 import com.jitrace.app.supply.decision.GateRefusalReason;
-import com.jitrace.app.supply.decision.PartState;
-import com.jitrace.app.supply.gate.GatePartNumbers;
-import com.jitrace.app.supply.gate.GatePartRepository;
+import com.jitrace.app.supply.gate.GatePartNumberCoverage;
+import com.jitrace.app.supply.gate.GatePartNumberRepository;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.sync.readmodel.ItemRun;
@@ -34,45 +34,45 @@ class GateSnapshotCollector {
     private final ReadModelQueries readModelQueries;
 
     private final UnitLabelRepository unitLabelRepository;
-    private final CodeRevealService codeRevealService;
+    private final ItemCodeAccessService itemCodeAccessService;
     private final PartFactCollector partFactCollector;
     private final ProductRepository productRepository;
-    private final GatePartRepository gatePartRepository;
+    private final GatePartNumberRepository gatePartNumberRepository;
     private final PartRepository partRepository;
     private final GateCountRepository gateCountRepository;
     private final GatePartStateRepository gatePartStateRepository;
-    private final GateLookupQueries gateLookupQueries;
+    private final GateForScanQueries gateForScanQueries;
 
     @Inject
     GateSnapshotCollector(
             ReadModelQueries readModelQueries,
             UnitLabelRepository unitLabelRepository,
-            CodeRevealService codeRevealService,
+            ItemCodeAccessService itemCodeAccessService,
             PartFactCollector partFactCollector,
             ProductRepository productRepository,
-            GatePartRepository gatePartRepository,
+            GatePartNumberRepository gatePartNumberRepository,
             PartRepository partRepository,
             GateCountRepository gateCountRepository,
             GatePartStateRepository gatePartStateRepository,
-            GateLookupQueries gateLookupQueries) {
+            GateForScanQueries gateForScanQueries) {
         this.readModelQueries = readModelQueries;
 
         this.unitLabelRepository = unitLabelRepository;
-        this.codeRevealService = codeRevealService;
+        this.itemCodeAccessService = itemCodeAccessService;
         this.partFactCollector = partFactCollector;
         this.productRepository = productRepository;
-        this.gatePartRepository = gatePartRepository;
+        this.gatePartNumberRepository = gatePartNumberRepository;
         this.partRepository = partRepository;
         this.gateCountRepository = gateCountRepository;
         this.gatePartStateRepository = gatePartStateRepository;
-        this.gateLookupQueries = gateLookupQueries;
+        this.gateForScanQueries = gateForScanQueries;
     }
 
     CanonicalJson of(
             OrganisationParties self, ReceivingGate gate, GateSnapshotService.Form form, long now, String salt) {
-        gateLookupQueries.readOnly();
+        gateForScanQueries.readOnly();
         long height = partFactCollector.height();
-        GatePartNumbers expected = gatePartRepository.expectation(gate.id());
+        GatePartNumberCoverage expected = gatePartNumberRepository.expectation(gate.id());
         Incoming incoming = incoming(
                 self,
                 expected,
@@ -88,14 +88,14 @@ class GateSnapshotCollector {
             String name = productRepository.find(product).map(Product::name).orElse("");
             // a device of the listed form has no list of what to measure afterwards
             boolean measured = form == GateSnapshotService.Form.LISTED && sample.isMeasured(product);
-            CodeRevealService.RevealedCodes codes =
-                    codeRevealService.openOwn(self.organisation(), CodePurpose.GATE_SNAPSHOT, ref, some.size());
+            ItemCodeAccessService.RevealedCodes codes =
+                    itemCodeAccessService.openOwn(self.organisation(), CodePurpose.GATE_SNAPSHOT, ref, some.size());
             for (GatePartFacts part : some) {
                 int index = part.item().index();
                 String printed = codes.serial(index)
                         .map(serial -> asScanned(serial.name()))
                         .orElseGet(() -> codes.code(index).value());
-                boolean waits = measured || part.standing().state() == PartState.MEASURE;
+                boolean waits = measured || part.standing().state() == GatePartStatus.MEASURE;
                 arrivals.add(new GateSnapshotEncoder.Arrival(
                         GateSnapshotEncoder.codeHash(salt, printed),
                         name,
@@ -121,7 +121,7 @@ class GateSnapshotCollector {
 
     /** The outermost units that have an SSCC. */
     private List<GateSnapshotEncoder.Arrival> units(
-            List<GatePartFacts> parts, GateSampler sample, GatePartNumbers expected, String salt) {
+            List<GatePartFacts> parts, GateSampler sample, GatePartNumberCoverage expected, String salt) {
         List<GateSnapshotEncoder.Arrival> units = new ArrayList<>();
         parts.stream()
                 .filter(part -> !part.unit().isEmpty())
@@ -142,7 +142,7 @@ class GateSnapshotCollector {
     private record Incoming(Map<String, List<ItemStateRun>> runs, boolean all) {}
 
     /** What is on its way to the organisation; this gate's part numbers come first. */
-    private Incoming incoming(OrganisationParties self, GatePartNumbers expected, int partsMax) {
+    private Incoming incoming(OrganisationParties self, GatePartNumberCoverage expected, int partsMax) {
         List<ItemRun> rows = new ArrayList<>(
                 readModelQueries.held(List.of(self.brandParty()), ReadModelQueries.Side.INCOMING, 0, partsMax + 1));
         Set<String> here = rows.stream()

@@ -4,7 +4,7 @@ import com.jitrace.app.supply.decision.GatePartUnit;
 import com.jitrace.app.supply.decision.GateScanFacts;
 import com.jitrace.app.supply.decision.GateUnitDecision;
 import com.jitrace.app.supply.decision.ScannedUnitFacts;
-import com.jitrace.app.supply.gate.GatePartNumbers;
+import com.jitrace.app.supply.gate.GatePartNumberCoverage;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import java.util.List;
 import java.util.stream.Stream;
@@ -46,13 +46,13 @@ record GateUnitFacts(
     }
 
     /** The unit for a decision, with the parts that must not come in. */
-    GatePartUnit arrival(GatePartNumbers expected) {
+    GatePartUnit arrival(GatePartNumberCoverage expected) {
         ScannedUnitFacts facts = facts();
         return new GatePartUnit(
                 id, facts.count(), GateUnitDecision.of(facts, expected).troubles());
     }
 
-    List<GatePartFacts> good(GatePartNumbers expected) {
+    List<GatePartFacts> good(GatePartNumberCoverage expected) {
         return parts.stream()
                 .filter(part -> part.ownReasons(expected).isEmpty())
                 .toList();

@@ -12,8 +12,8 @@ import com.jitrace.app.supply.decision.GateScanFacts;
 import com.jitrace.app.supply.part.PartMakerQueries;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.LicenceAndAuthorisationCache;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.RightsCache;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -34,7 +34,7 @@ class PartFactCollector {
     private final ProductCatalogue productCatalogue;
     private final OrganisationDirectory organisationDirectory;
     private final ReadModelQueries readModelQueries;
-    private final RightsCache rightsCache;
+    private final LicenceAndAuthorisationCache licenceAndAuthorisationCache;
     private final MovementRules rules;
     private final Clock clock;
     private final PartMakerQueries partMakerQueries;
@@ -45,7 +45,7 @@ class PartFactCollector {
     PartFactCollector(
             OrganisationDirectory organisationDirectory,
             ReadModelQueries readModelQueries,
-            RightsCache rightsCache,
+            LicenceAndAuthorisationCache licenceAndAuthorisationCache,
             MovementRules rules,
             ProductCatalogue productCatalogue,
             Clock clock,
@@ -55,7 +55,7 @@ class PartFactCollector {
         this.productCatalogue = productCatalogue;
         this.organisationDirectory = organisationDirectory;
         this.readModelQueries = readModelQueries;
-        this.rightsCache = rightsCache;
+        this.licenceAndAuthorisationCache = licenceAndAuthorisationCache;
         this.rules = rules;
         this.clock = clock;
         this.partMakerQueries = partMakerQueries;
@@ -143,7 +143,7 @@ class PartFactCollector {
 
     private SupplierAuthorisation authority(OrganisationParties self) {
         return new SupplierAuthorisation(
-                rightsCache
+                licenceAndAuthorisationCache
                         .at(self.organisation(), readModelQueries.cursor())
                         .authorisations()
                         .all(),

@@ -9,8 +9,8 @@ import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
 import com.jitrace.app.supply.gate.ReceivingGateRepository;
-import com.jitrace.app.supply.hold.HoldChangedEvent;
 import com.jitrace.app.supply.hold.PartHold;
+import com.jitrace.app.supply.hold.PartHoldChangedEvent;
 import com.jitrace.app.supply.hold.PartHoldRepository;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -38,7 +38,7 @@ public class PartHoldService {
     private final ReceivingGateRepository receivingGateRepository;
     private final PartHoldRepository partHoldRepository;
     private final GatePartStateRepository gatePartStateRepository;
-    private final GateLookupQueries gateLookupQueries;
+    private final GateForScanQueries gateForScanQueries;
 
     @Inject
     PartHoldService(
@@ -50,7 +50,7 @@ public class PartHoldService {
             ReceivingGateRepository receivingGateRepository,
             PartHoldRepository partHoldRepository,
             GatePartStateRepository gatePartStateRepository,
-            GateLookupQueries gateLookupQueries) {
+            GateForScanQueries gateForScanQueries) {
         this.eventPublisher = eventPublisher;
         this.databases = databases;
         this.user = user;
@@ -59,7 +59,7 @@ public class PartHoldService {
         this.receivingGateRepository = receivingGateRepository;
         this.partHoldRepository = partHoldRepository;
         this.gatePartStateRepository = gatePartStateRepository;
-        this.gateLookupQueries = gateLookupQueries;
+        this.gateForScanQueries = gateForScanQueries;
     }
 
     /** Holds parts back and returns the hold's id; empty when the target or the reason is invalid. */
@@ -85,7 +85,7 @@ public class PartHoldService {
                 .map(target -> new PartHold(idGenerator.next(), target, reason, who, now))
                 .toList();
         holds.forEach(partHoldRepository::add);
-        eventPublisher.publish(new HoldChangedEvent(holds.getFirst().getId(), false));
+        eventPublisher.publish(new PartHoldChangedEvent(holds.getFirst().getId(), false));
         return holds.stream().map(PartHold::getId).toList();
     }
 
@@ -130,9 +130,9 @@ public class PartHoldService {
                     .filter(hold -> hold.isInForce() && !hold.placedBy().equals(who.accountId()));
             liftable.ifPresent(hold -> {
                 hold.lift(who, words, clock.millis());
-                gateLookupQueries.flush();
+                gateForScanQueries.flush();
                 gatePartStateRepository.lifted(hold.target());
-                eventPublisher.publish(new HoldChangedEvent(hold.getId(), true));
+                eventPublisher.publish(new PartHoldChangedEvent(hold.getId(), true));
             });
             return liftable.isPresent();
         });

@@ -5,11 +5,11 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.GatePartStatus;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.GateScanFacts;
 import com.jitrace.app.supply.decision.GateScannedGoods;
 import com.jitrace.app.supply.decision.GateVerdictKind;
-import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.gate.ReceivingGateRepository;
 import com.jitrace.app.supply.hold.PartHold;
@@ -40,7 +40,7 @@ public class QuarantineService {
     private final PartHoldService partHoldService;
     private final ReceivingGateRepository receivingGateRepository;
     private final PartOrderDeliveryRepository partOrderDeliveryRepository;
-    private final GateLookupQueries gateLookupQueries;
+    private final GateForScanQueries gateForScanQueries;
     private final UnitRepository unitRepository;
     private final GateScanRepository gateScanRepository;
 
@@ -53,7 +53,7 @@ public class QuarantineService {
             PartHoldService partHoldService,
             ReceivingGateRepository receivingGateRepository,
             PartOrderDeliveryRepository partOrderDeliveryRepository,
-            GateLookupQueries gateLookupQueries,
+            GateForScanQueries gateForScanQueries,
             UnitRepository unitRepository,
             GateScanRepository gateScanRepository) {
         this.unitOfWork = unitOfWork;
@@ -63,7 +63,7 @@ public class QuarantineService {
         this.partHoldService = partHoldService;
         this.receivingGateRepository = receivingGateRepository;
         this.partOrderDeliveryRepository = partOrderDeliveryRepository;
-        this.gateLookupQueries = gateLookupQueries;
+        this.gateForScanQueries = gateForScanQueries;
         this.unitRepository = unitRepository;
         this.gateScanRepository = gateScanRepository;
     }
@@ -83,7 +83,7 @@ public class QuarantineService {
         return unitOfWork.inDatabaseOf(who.organisation(), () -> {
             receivingGateRepository.lockAll();
             Optional<GateScan> found = gateScanRepository.find(scan);
-            Optional<ReceivingGate> gate = found.flatMap(one -> gateLookupQueries.lockGate(one.gateId()));
+            Optional<ReceivingGate> gate = found.flatMap(one -> gateForScanQueries.lockGate(one.gateId()));
             if (found.isEmpty() || gate.isEmpty()) {
                 return new NotDone("receiving.no-scan");
             }
@@ -110,7 +110,7 @@ public class QuarantineService {
                 .orElse(List.of())
                 .stream()
                 .filter(part -> part.facts().where() == GateScanFacts.Whereabouts.HERE)
-                .map(part -> part.becomes(PartState.ASIDE, List.of(GateRefusalReason.PUT_ASIDE)))
+                .map(part -> part.becomes(GatePartStatus.ASIDE, List.of(GateRefusalReason.PUT_ASIDE)))
                 .toList();
         partOrderDeliveryRepository.reopen(parts);
         GateDecisionLog.Entry entry = new GateDecisionLog.Entry(

@@ -7,8 +7,8 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.gate.GatePart;
-import com.jitrace.app.supply.gate.GatePartRepository;
+import com.jitrace.app.supply.gate.GateExpectedPartNumber;
+import com.jitrace.app.supply.gate.GatePartNumberRepository;
 import com.jitrace.app.supply.gate.GateSettingsInput;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.gate.ReceivingGateRepository;
@@ -44,24 +44,24 @@ public class ReceivingGateService {
     private final UnitOfWork unitOfWork;
     private final SecurityLog log;
     private final ReadModelQueries readModelQueries;
-    private final GatePartRepository gatePartRepository;
+    private final GatePartNumberRepository gatePartNumberRepository;
     private final ReceivingGateRepository receivingGateRepository;
-    private final GateLookupQueries gateLookupQueries;
+    private final GateForScanQueries gateForScanQueries;
 
     @Inject
     ReceivingGateService(
             UnitOfWork unitOfWork,
             SecurityLog log,
             ReadModelQueries readModelQueries,
-            GatePartRepository gatePartRepository,
+            GatePartNumberRepository gatePartNumberRepository,
             ReceivingGateRepository receivingGateRepository,
-            GateLookupQueries gateLookupQueries) {
+            GateForScanQueries gateForScanQueries) {
         this.unitOfWork = unitOfWork;
         this.log = log;
         this.readModelQueries = readModelQueries;
-        this.gatePartRepository = gatePartRepository;
+        this.gatePartNumberRepository = gatePartNumberRepository;
         this.receivingGateRepository = receivingGateRepository;
-        this.gateLookupQueries = gateLookupQueries;
+        this.gateForScanQueries = gateForScanQueries;
     }
 
     @Allowed(Role.BRAND_ADMIN)
@@ -92,8 +92,9 @@ public class ReceivingGateService {
         }
         ReceivingGate gate = new ReceivingGate(unitOfWork.newId(), wish, who.accountId(), unitOfWork.now());
         receivingGateRepository.insert(gate);
-        gateLookupQueries.flush();
-        wish.products().forEach(product -> gatePartRepository.insert(new GatePart(gate.id(), product)));
+        gateForScanQueries.flush();
+        wish.products()
+                .forEach(product -> gatePartNumberRepository.insert(new GateExpectedPartNumber(gate.id(), product)));
         return new Opened(gate.id());
     }
 
@@ -103,7 +104,7 @@ public class ReceivingGateService {
         SignedInUser who = unitOfWork.user();
         Optional<String> closed = unitOfWork.inDatabaseOf(
                 who.organisation(),
-                () -> gateLookupQueries.lockGate(gate).map(found -> {
+                () -> gateForScanQueries.lockGate(gate).map(found -> {
                     found.close(unitOfWork.now());
                     return found.name();
                 }));
@@ -115,7 +116,7 @@ public class ReceivingGateService {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     public List<View> all() {
         return unitOfWork.inTransaction(() -> receivingGateRepository.open(ROWS_MAX).stream()
-                .map(gate -> new View(gate, gatePartRepository.of(gate.id())))
+                .map(gate -> new View(gate, gatePartNumberRepository.of(gate.id())))
                 .toList());
     }
 }

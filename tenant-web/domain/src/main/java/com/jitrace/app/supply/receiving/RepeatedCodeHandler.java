@@ -6,7 +6,7 @@ import com.jitrace.app.supply.decision.GatePartItem;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.GateScanFacts;
 import com.jitrace.app.supply.gate.ReceivingGate;
-import com.jitrace.app.supply.hold.HoldChangedEvent;
+import com.jitrace.app.supply.hold.PartHoldChangedEvent;
 import com.jitrace.app.supply.hold.PartHoldRepository;
 import com.jitrace.app.supply.hold.StandardHoldReasons;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -53,7 +53,7 @@ class RepeatedCodeHandler {
                 .noneMatch(hold -> hold.reason().equals(reason))) {
             partHoldService
                     .holdFor(scan.id(), ItemSet.of(item.ref(), item.index(), item.index()), reason)
-                    .forEach(hold -> eventPublisher.publish(new HoldChangedEvent(hold, false)));
+                    .forEach(hold -> eventPublisher.publish(new PartHoldChangedEvent(hold, false)));
         }
         int repeats = (int) earlier.stream()
                 .filter(one -> one.reasons().contains(GateRefusalReason.ALREADY_RECEIVED))

@@ -4,12 +4,12 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.GatePartStatus;
 import com.jitrace.app.supply.decision.GateScanFacts;
-import com.jitrace.app.supply.decision.PartState;
-import com.jitrace.app.supply.gate.GatePartNumbers;
+import com.jitrace.app.supply.gate.GatePartNumberCoverage;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -50,13 +50,13 @@ public class SparePartInspector {
                         .or(() -> partFactCollector.refusal(
                                 spare.brand(),
                                 new GateMovement(
-                                        AuthorisedAct.RECEIVE, "", part.item().goods(), List.of(part)))));
+                                        AuthorisableAct.RECEIVE, "", part.item().goods(), List.of(part)))));
     }
 
     /** A gate also receives what it sends back, so a receipt counts only for a part that no gate has seen. */
     private boolean wasLetIn(OrganisationParties brand, GatePartFacts part) {
-        if (part.standing().state() != PartState.UNSEEN) {
-            return part.standing().state() == PartState.IN;
+        if (part.standing().state() != GatePartStatus.UNSEEN) {
+            return part.standing().state() == GatePartStatus.IN;
         }
         return readModelQueries.journey(part.item().ref(), part.item().index()).stream()
                 .anyMatch(step -> brand.isOwn(step.author())
@@ -66,7 +66,8 @@ public class SparePartInspector {
     }
 
     private static Optional<MovementRefusal> ofGate(GatePartFacts part) {
-        GatePartNumbers expected = new GatePartNumbers(Set.of(part.item().product()), Set.of());
+        GatePartNumberCoverage expected =
+                new GatePartNumberCoverage(Set.of(part.item().product()), Set.of());
         return GateDecision.of(part.allFacts().at(GateScanFacts.Whereabouts.ARRIVING), expected).reasons().stream()
                 .findFirst()
                 .map(reason -> new MovementRefusal("", "receiving.reason." + reason));

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.goods.code.CodeRevealService;
-import com.jitrace.app.goods.code.CodeRevealService.CodePurpose;
+import com.jitrace.app.goods.code.ItemCodeAccessService;
+import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.Allowed;
@@ -13,8 +13,8 @@ import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.GatePartStatus;
 import com.jitrace.app.supply.decision.GateRefusalReason;
-import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.sync.readmodel.WhereaboutsQueries;
@@ -66,7 +66,7 @@ public class WaitingPartQueries {
             String label,
             Origin origin,
             int parts,
-            PartState state,
+            GatePartStatus state,
             List<GateRefusalReason> reasons,
             List<SpecificationDeviation> findings,
             String scan,
@@ -78,7 +78,7 @@ public class WaitingPartQueries {
 
         /** What is to be done next: MEASURE, FETCH, SAMPLE, TAKE_OUT or DECIDE. */
         public String errand() {
-            if (state != PartState.ASIDE) {
+            if (state != GatePartStatus.ASIDE) {
                 return state.name();
             }
             if (reasons.contains(GateRefusalReason.SAMPLE_IN_UNIT)) {
@@ -95,7 +95,7 @@ public class WaitingPartQueries {
         public String letInBy() {
             return scan.isEmpty()
                             && !isUnit()
-                            && state == PartState.ASIDE
+                            && state == GatePartStatus.ASIDE
                             && GateDecision.because(reasons).isOverridable()
                     ? goods
                     : scan;
@@ -107,7 +107,7 @@ public class WaitingPartQueries {
 
     private final Databases databases;
     private final PartFactCollector partFactCollector;
-    private final CodeRevealService codeRevealService;
+    private final ItemCodeAccessService itemCodeAccessService;
     private final UnitLabelRepository unitLabelRepository;
     private final CurrentUser user;
     private final Session session;
@@ -116,13 +116,13 @@ public class WaitingPartQueries {
     WaitingPartQueries(
             Databases databases,
             PartFactCollector partFactCollector,
-            CodeRevealService codeRevealService,
+            ItemCodeAccessService itemCodeAccessService,
             UnitLabelRepository unitLabelRepository,
             CurrentUser user,
             Session session) {
         this.databases = databases;
         this.partFactCollector = partFactCollector;
-        this.codeRevealService = codeRevealService;
+        this.itemCodeAccessService = itemCodeAccessService;
         this.unitLabelRepository = unitLabelRepository;
         this.user = user;
         this.session = session;
@@ -195,10 +195,10 @@ public class WaitingPartQueries {
                 : unitLabelRepository.sscc(goods).orElse(goods);
         List<String> named =
                 List.of(Objects.requireNonNullElse(row.getString("reasons"), "").split(" "));
-        PartState state = PartState.valueOf(row.getString("state"));
+        GatePartStatus state = GatePartStatus.valueOf(row.getString("state"));
         String scan = Optional.ofNullable(session.find(GateScan.class, row.getString("scan")))
                 .filter(found -> loose
-                        && state == PartState.ASIDE
+                        && state == GatePartStatus.ASIDE
                         && found.item().isPresent()
                         && found.judged().isOverridable())
                 .map(GateScan::id)
@@ -219,8 +219,8 @@ public class WaitingPartQueries {
     }
 
     private String printed(String ref, int index) {
-        CodeRevealService.RevealedCodes codes =
-                codeRevealService.openOwn(user.required().organisation(), CodePurpose.SINGLE_ITEM, ref, 1);
+        ItemCodeAccessService.RevealedCodes codes =
+                itemCodeAccessService.openOwn(user.required().organisation(), CodePurpose.SINGLE_ITEM, ref, 1);
         return codes.serial(index)
                 .map(PrintedSerial::text)
                 .orElseGet(() -> codes.code(index).value());

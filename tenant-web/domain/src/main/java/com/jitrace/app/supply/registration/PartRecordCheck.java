@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.registration;
 
-import com.jitrace.app.supply.part.PartRecord;
+import com.jitrace.app.supply.part.PartMeasurementRecord;
 import com.jitrace.app.supply.specification.Decimal;
 import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.supply.specification.NominalValue;
@@ -33,7 +33,7 @@ final class PartRecordCheck {
      *
      * @param record empty when a fault makes it impossible to write the record; deviations alone do not
      */
-    record Result(Optional<PartRecord> record, List<FieldFault> faults) {}
+    record Result(Optional<PartMeasurementRecord> record, List<FieldFault> faults) {}
 
     private static final Pattern OTHER_BLANKS = Pattern.compile("[\\p{Cc}\\p{Z}&&[^ ]]+");
 
@@ -81,24 +81,25 @@ final class PartRecordCheck {
                     .orElse(cell));
         }
         MeasuredValues measured = measured(values);
-        if (lot.length() > PartRecord.SERIAL_CHARACTERS_MAX) {
-            fault("lot", lot, PartRecordProblem.SERIAL_LONG);
+        if (lot.length() > PartMeasurementRecord.SERIAL_CHARACTERS_MAX) {
+            fault("lot", lot, PartRecordFaultCode.SERIAL_LONG);
         }
-        if (typed.serial().length() > PartRecord.SERIAL_CHARACTERS_MAX) {
-            fault("serial", typed.serial(), PartRecordProblem.SERIAL_LONG);
+        if (typed.serial().length() > PartMeasurementRecord.SERIAL_CHARACTERS_MAX) {
+            fault("serial", typed.serial(), PartRecordFaultCode.SERIAL_LONG);
         }
         if (!typed.certificate().isEmpty() && !SpecificationDocument.isHash(typed.certificate())) {
-            fault("certificate", typed.certificate(), PartRecordProblem.CERTIFICATE_FORM);
+            fault("certificate", typed.certificate(), PartRecordFaultCode.CERTIFICATE_FORM);
         }
         boolean writable = faults.isEmpty();
         specification
                 .compare(measured)
                 .deviations()
-                .forEach(one -> faults.add(PartRecordProblem.valueOf(one.kind().name())
-                        .fault(row, one.name(), one.found(), one.expected())));
+                .forEach(
+                        one -> faults.add(PartRecordFaultCode.valueOf(one.kind().name())
+                                .fault(row, one.name(), one.found(), one.expected())));
         return new Result(
                 writable
-                        ? Optional.of(new PartRecord(
+                        ? Optional.of(new PartMeasurementRecord(
                                 subject,
                                 product,
                                 hash,
@@ -125,11 +126,11 @@ final class PartRecordCheck {
             boolean readable = cell.text().length() <= MeasuredValues.Value.CHARACTERS_MAX
                     && (cell.unit().isEmpty() || SpecificationCharacteristic.isUnit(cell.unit()));
             if (known.isEmpty()) {
-                fault(name, cell.text(), PartRecordProblem.UNKNOWN_CHARACTERISTIC);
+                fault(name, cell.text(), PartRecordFaultCode.UNKNOWN_CHARACTERISTIC);
             } else if (!readable) {
-                fault(name, cell.text(), PartRecordProblem.VALUE_FORM);
+                fault(name, cell.text(), PartRecordFaultCode.VALUE_FORM);
             } else if (MeasuredValueNormaliser.isAmbiguous(specification, name, cell)) {
-                fault(name, cell.text(), PartRecordProblem.NUMBER_AMBIGUOUS);
+                fault(name, cell.text(), PartRecordFaultCode.NUMBER_AMBIGUOUS);
             } else {
                 String text = cell.text().strip();
                 values.put(
@@ -142,7 +143,7 @@ final class PartRecordCheck {
         return new MeasuredValues(values);
     }
 
-    private void fault(String subject, String value, PartRecordProblem kind) {
+    private void fault(String subject, String value, PartRecordFaultCode kind) {
         faults.add(kind.fault(row, subject, value, ""));
     }
 

@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.registration;
 
-import com.jitrace.app.supply.part.PartRecordEntry;
+import com.jitrace.app.supply.part.ConfidentialValueOpening;
 import com.jitrace.app.supply.part.PartRepository;
-import com.jitrace.app.supply.part.SealedValueOpening;
+import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.sync.outbox.OutboxMessage;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import jakarta.enterprise.context.Dependent;
@@ -14,7 +14,7 @@ import org.hibernate.Session;
 @Dependent
 class PartRecordCopyQueries {
     /** A record with the openings of its sealed values. */
-    record Copy(PartRecordEntry record, List<SealedValueOpening> seals) {}
+    record Copy(StoredPartRecord record, List<ConfidentialValueOpening> seals) {}
 
     private final Session session;
     private final PartRepository partRepository;
@@ -28,26 +28,26 @@ class PartRecordCopyQueries {
     List<String> commitments(PartRecordWriter.Span span) {
         return session
                 .createQuery(
-                        "select r from PartRecordEntry r where r.ref = :ref and r.firstIndex <= :last"
+                        "select r from StoredPartRecord r where r.ref = :ref and r.firstIndex <= :last"
                                 + " and r.lastIndex >= :first order by r.firstIndex",
-                        PartRecordEntry.class)
+                        StoredPartRecord.class)
                 .setParameter("ref", span.ref())
                 .setParameter("first", span.first())
                 .setParameter("last", span.last())
                 .list()
                 .stream()
                 .filter(stored -> !partRepository.isRefused(stored))
-                .map(PartRecordEntry::commitment)
+                .map(StoredPartRecord::commitment)
                 .toList();
     }
 
     List<Copy> copies(List<String> commitments) {
 
-        return session.findMultiple(PartRecordEntry.class, commitments).stream()
+        return session.findMultiple(StoredPartRecord.class, commitments).stream()
                 .map(stored -> new Copy(
                         stored.copy(),
                         partRepository.seals(stored).stream()
-                                .map(SealedValueOpening::copy)
+                                .map(ConfidentialValueOpening::copy)
                                 .toList()))
                 .toList();
     }
@@ -55,13 +55,13 @@ class PartRecordCopyQueries {
     boolean keep(List<Copy> copies, boolean opened) {
         copies.stream()
                 .filter(copy ->
-                        session.find(PartRecordEntry.class, copy.record().commitment()) == null)
+                        session.find(StoredPartRecord.class, copy.record().commitment()) == null)
                 .forEach(copy -> session.persist(copy.record().copy()));
         session.flush();
         if (opened) {
             copies.stream()
                     .flatMap(copy -> copy.seals().stream())
-                    .filter(seal -> session.find(SealedValueOpening.class, seal.commitment()) == null)
+                    .filter(seal -> session.find(ConfidentialValueOpening.class, seal.commitment()) == null)
                     .forEach(seal -> session.persist(seal.copy()));
         }
         return true;
@@ -70,7 +70,7 @@ class PartRecordCopyQueries {
     List<PartRecordWriter.Span> registered(PartRecordWriter.Span within) {
         return session
                 .createQuery(
-                        "select r.firstIndex, r.lastIndex from PartRecordEntry r where r.ref = :ref and r.firstIndex <= :last"
+                        "select r.firstIndex, r.lastIndex from StoredPartRecord r where r.ref = :ref and r.firstIndex <= :last"
                                 + " and r.lastIndex >= :first and not exists (select o.id from OutboxMessage o"
                                 + " where o.id = r.outboxId and o.state = :refused)",
                         ItemStateRun.Span.class)

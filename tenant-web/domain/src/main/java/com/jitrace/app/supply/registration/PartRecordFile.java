@@ -3,7 +3,7 @@ package com.jitrace.app.supply.registration;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationCharacteristic;
-import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.ImportTableLimits;
@@ -42,24 +42,24 @@ record PartRecordFile(ImportTable table) {
 
     private static final List<String> FIELDS = List.of("code", "serial", "certificate");
     /** A characteristic of the same name goes first. Of a field's headers, the first that the file has counts. */
-    private static final Map<String, List<ColumnHeader>> BY_DICTIONARY = Map.of(
-            "lot", List.of(ColumnHeader.LOT, ColumnHeader.HEAT),
-            "serial", List.of(ColumnHeader.SERIAL),
-            "certificate", List.of(ColumnHeader.CERTIFICATE));
+    private static final Map<String, List<ColumnHeaderDictionary>> BY_DICTIONARY = Map.of(
+            "lot", List.of(ColumnHeaderDictionary.LOT, ColumnHeaderDictionary.HEAT),
+            "serial", List.of(ColumnHeaderDictionary.SERIAL),
+            "certificate", List.of(ColumnHeaderDictionary.CERTIFICATE));
 
-    private static final Predicate<String> CHANGES_MEANING = ColumnHeader.STATUS
-            .or(ColumnHeader.REJECTED)
-            .or(ColumnHeader.SERIAL)
-            .or(ColumnHeader.LOT)
-            .or(ColumnHeader.EXPIRES)
-            .or(ColumnHeader.CERTIFICATE);
+    private static final Predicate<String> CHANGES_MEANING = ColumnHeaderDictionary.STATUS
+            .or(ColumnHeaderDictionary.REJECTED)
+            .or(ColumnHeaderDictionary.SERIAL)
+            .or(ColumnHeaderDictionary.LOT)
+            .or(ColumnHeaderDictionary.EXPIRES)
+            .or(ColumnHeaderDictionary.CERTIFICATE);
 
     private static final Pattern WITH_UNIT = Pattern.compile("(.*?\\S)\\s*\\[(.+)]");
     private static final ImportTableLimits KIND = new ImportTableLimits(
             BYTES_MAX,
             ROWS_MAX,
             COLUMNS_MAX,
-            ColumnHeader.CODE.or(ColumnHeader.SERIAL).or(ColumnHeader.CERTIFICATE),
+            ColumnHeaderDictionary.CODE.or(ColumnHeaderDictionary.SERIAL).or(ColumnHeaderDictionary.CERTIFICATE),
             cell -> cell.chars().anyMatch(Character::isDigit)
                     && ScannedLabelText.code(cell).isPresent());
 
@@ -117,7 +117,7 @@ record PartRecordFile(ImportTable table) {
         return renamed.isEmpty() ? this : new PartRecordFile(renamed(table, renamed));
     }
 
-    private int[] columns(ColumnHeader usual, Specification specification) {
+    private int[] columns(ColumnHeaderDictionary usual, Specification specification) {
         return IntStream.range(0, header().size())
                 .filter(column -> usual.test(header().get(column)))
                 .filter(column ->
@@ -128,7 +128,8 @@ record PartRecordFile(ImportTable table) {
     /** Another word for the code counts only in a file without "code", since it may be the name of a characteristic. */
     private static List<String> names(List<String> header) {
         // a brand's export calls the code "serial", as GS1 does
-        Predicate<String> other = header.contains("digital_link") ? ColumnHeader.SERIAL : ColumnHeader.CODE;
+        Predicate<String> other =
+                header.contains("digital_link") ? ColumnHeaderDictionary.SERIAL : ColumnHeaderDictionary.CODE;
         Predicate<String> code = header.stream().anyMatch("code"::equalsIgnoreCase) ? "code"::equalsIgnoreCase : other;
         return header.stream()
                 .map(name -> code.test(name)

@@ -3,7 +3,7 @@ package com.jitrace.app.supply.registration;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.media.UploadedZip;
-import com.jitrace.app.supply.part.PartRecord;
+import com.jitrace.app.supply.part.PartMeasurementRecord;
 import com.jitrace.app.table.DecimalMark;
 import com.jitrace.app.table.FieldFault;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ final class PartRecordFileValidator {
      *
      * @param deviates whether it deviates from its specification
      */
-    record Good(int line, PartRecord record, boolean deviates) {}
+    record Good(int line, PartMeasurementRecord record, boolean deviates) {}
 
     record Result(List<Good> good, List<FieldFault> faults) {}
 
@@ -58,14 +58,14 @@ final class PartRecordFileValidator {
 
     private void row(int number, List<String> row) {
         if (!file.isWhole(row)) {
-            fault(number, "", String.join(",", row), PartRecordProblem.CELLS, columns);
+            fault(number, "", String.join(",", row), PartRecordFaultCode.CELLS, columns);
             return;
         }
         Optional<IssuedItem> item = item(number, file.code(row));
         if (item.isEmpty() || assignment.isEmpty()) {
             return;
         } else if (item.get().gtin().isContradictedBy(file.gtin(row))) {
-            fault(number, "gtin", file.gtin(row), PartRecordProblem.OTHER_PART, "");
+            fault(number, "gtin", file.gtin(row), PartRecordFaultCode.OTHER_PART, "");
             return;
         }
         PartRecordCheck.Typed typed = file.typed(row);
@@ -78,7 +78,7 @@ final class PartRecordFileValidator {
                             number,
                             "certificate",
                             missing.why(),
-                            PartRecordProblem.CERTIFICATE_FORM.name(),
+                            PartRecordFaultCode.CERTIFICATE_FORM.name(),
                             typed.certificate(),
                             ""));
                     return;
@@ -100,28 +100,30 @@ final class PartRecordFileValidator {
     private Optional<IssuedItem> item(int number, String typed) {
         Optional<Code> code = Optional.ofNullable(codes.get(typed));
         if (code.isEmpty()) {
-            PartRecordProblem kind = typed.isEmpty() ? PartRecordProblem.CODE_MISSING : PartRecordProblem.CODE_MISTYPED;
+            PartRecordFaultCode kind =
+                    typed.isEmpty() ? PartRecordFaultCode.CODE_MISSING : PartRecordFaultCode.CODE_MISTYPED;
             return fault(number, "code", typed, kind, "");
         }
         Integer earlier = firstRow.putIfAbsent(code.get().value(), number);
         if (earlier != null) {
-            return fault(number, "code", typed, PartRecordProblem.CODE_TWICE, String.valueOf(earlier));
+            return fault(number, "code", typed, PartRecordFaultCode.CODE_TWICE, String.valueOf(earlier));
         }
         IssuedItem item = located.get(code.get());
         if (item == null || assignment.isEmpty()) {
-            return fault(number, "code", typed, PartRecordProblem.CODE_UNKNOWN, "");
+            return fault(number, "code", typed, PartRecordFaultCode.CODE_UNKNOWN, "");
         }
         boolean samePart = item.brand().equals(assignment.get().manufacturer())
                 && item.productId().equals(assignment.get().product());
         if (!samePart) {
-            return fault(number, "code", typed, PartRecordProblem.OTHER_PART, "");
+            return fault(number, "code", typed, PartRecordFaultCode.OTHER_PART, "");
         }
         return assignment.get().mayUse(item.ref())
                 ? Optional.of(item)
-                : fault(number, "code", typed, PartRecordProblem.CODE_UNKNOWN, "");
+                : fault(number, "code", typed, PartRecordFaultCode.CODE_UNKNOWN, "");
     }
 
-    private Optional<IssuedItem> fault(int row, String column, String value, PartRecordProblem kind, String expected) {
+    private Optional<IssuedItem> fault(
+            int row, String column, String value, PartRecordFaultCode kind, String expected) {
         faults.add(kind.fault(row, column, value, expected));
         return Optional.empty();
     }

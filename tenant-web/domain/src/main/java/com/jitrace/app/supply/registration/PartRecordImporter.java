@@ -14,10 +14,10 @@ import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
 import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.part.PartRecord;
+import com.jitrace.app.supply.part.PartMeasurementRecord;
 import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.supply.specification.SpecificationCharacteristic;
-import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTable;
@@ -158,7 +158,7 @@ public class PartRecordImporter implements Importer {
 
     @Override
     public Writer check(ImportFileCheck check) throws UnreadableTableException {
-        check.askAbout(ColumnHeader.HEAT);
+        check.askAbout(ColumnHeaderDictionary.HEAT);
         ImportTable table = check.file().table();
         List<List<String>> rows = check.file().rows().map(FieldRow::texts).toList();
         PartRecordFile file = PartRecordFile.of(table.withRows(rows)
@@ -193,7 +193,8 @@ public class PartRecordImporter implements Importer {
         (check.options().isSet(ImportOptions.LEAVE_OUT) ? taken : good)
                 .forEach(row -> check.row(row.line(), RowEffect.ADD, () -> describe(row.record())));
         result.faults().stream()
-                .filter(fault -> !withDeviations || !PartRecordProblem.of(fault).isDeviation())
+                .filter(fault ->
+                        !withDeviations || !PartRecordFaultCode.of(fault).isDeviation())
                 .forEach(fault -> report(fault, check));
         note(good, check);
         return assignment
@@ -206,16 +207,16 @@ public class PartRecordImporter implements Importer {
 
     private List<PartRecordFileValidator.Good> unregistered(
             List<PartRecordFileValidator.Good> rows, ImportFileCheck check) {
-        Predicate<PartRecord> registered = unitOfWork.inTransaction(() -> registered(
+        Predicate<PartMeasurementRecord> registered = unitOfWork.inTransaction(() -> registered(
                 rows.stream().map(PartRecordFileValidator.Good::record).toList()));
         rows.stream()
                 .filter(row -> registered.test(row.record()))
-                .forEach(row -> check.fault(PartRecordProblem.REGISTERED_ALREADY.fault(
+                .forEach(row -> check.fault(PartRecordFaultCode.REGISTERED_ALREADY.fault(
                         row.line(), "code", row.record().subject(), "")));
         return rows.stream().filter(row -> !check.hasFault(row.line())).toList();
     }
 
-    private Predicate<PartRecord> registered(List<PartRecord> records) {
+    private Predicate<PartMeasurementRecord> registered(List<PartMeasurementRecord> records) {
         Map<String, BitSet> known = new HashMap<>();
         partRecordWriter
                 .registered(records)
@@ -226,7 +227,7 @@ public class PartRecordImporter implements Importer {
 
     private static void report(FieldFault fault, ImportFileCheck check) {
         check.fault(fault);
-        if (PartRecordProblem.of(fault) == PartRecordProblem.UNKNOWN_CHARACTERISTIC) {
+        if (PartRecordFaultCode.of(fault) == PartRecordFaultCode.UNKNOWN_CHARACTERISTIC) {
             check.markUnclear(check.file().columnOf(fault));
         }
     }
@@ -243,7 +244,7 @@ public class PartRecordImporter implements Importer {
                 .forEach(check::note);
     }
 
-    private static ImportRowChange describe(PartRecord record) {
+    private static ImportRowChange describe(PartMeasurementRecord record) {
         return ImportRowChange.of(
                         BilingualText.by(language -> ItemNumberRange.forPeople(record.subject(), Texts.in(language))))
                 .with("serial", record.serial())
@@ -263,7 +264,8 @@ public class PartRecordImporter implements Importer {
                                 .strip()));
     }
 
-    private Writer writer(PartRegistrationContext assignment, List<PartRecord> records, ImportFileCheck check) {
+    private Writer writer(
+            PartRegistrationContext assignment, List<PartMeasurementRecord> records, ImportFileCheck check) {
         Optional<PlaceInput> where = ImportPlaceOption.in(check.options());
         unitOfWork
                 .inTransaction(() -> partCommissioner.uncovered(assignment.role(), where))
@@ -271,7 +273,7 @@ public class PartRecordImporter implements Importer {
                         uncovered -> check.faultOfCommit(FieldFault.of("", "part.region", uncovered.allowedCodes())));
         return run -> {
             for (int from = 0; from < records.size(); from += PartCommissioner.ENTRIES_MAX) {
-                List<PartRecord> some =
+                List<PartMeasurementRecord> some =
                         records.subList(from, Math.min(records.size(), from + PartCommissioner.ENTRIES_MAX));
                 unitOfWork.inTransaction(() -> {
                     partRecordWriter.alone();
@@ -283,8 +285,9 @@ public class PartRecordImporter implements Importer {
         };
     }
 
-    private SaveResult write(PartRegistrationContext assignment, List<PartRecord> records, Optional<PlaceInput> where) {
-        List<PartRecord> left =
+    private SaveResult write(
+            PartRegistrationContext assignment, List<PartMeasurementRecord> records, Optional<PlaceInput> where) {
+        List<PartMeasurementRecord> left =
                 records.stream().filter(registered(records).negate()).toList();
         return left.isEmpty()
                 ? SaveResult.Stored.NOTHING

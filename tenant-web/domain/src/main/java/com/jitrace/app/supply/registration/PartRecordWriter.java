@@ -6,10 +6,10 @@ import com.jitrace.app.goods.recording.PartCommissioner;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.supply.part.PartMakerQueries;
-import com.jitrace.app.supply.part.PartRecord;
-import com.jitrace.app.supply.part.PartRecordEntry;
+import com.jitrace.app.supply.part.PartMeasurementRecord;
 import com.jitrace.app.supply.part.PartRecordOrigin;
 import com.jitrace.app.supply.part.PartRepository;
+import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.chain.merkle.SaltedOpening;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -34,7 +34,7 @@ class PartRecordWriter {
     record Written(long row, List<String> commitments) {}
 
     /** A record with its commitment and its maker's party. */
-    record Draft(PartRecord record, PartRecord.Committed committed, String maker) {}
+    record Draft(PartMeasurementRecord record, PartMeasurementRecord.Committed committed, String maker) {}
 
     /** Items first…last of a batch. */
     record Span(String ref, int first, int last) {}
@@ -74,17 +74,17 @@ class PartRecordWriter {
     }
 
     /** The items among these that have a record already, unless the chain refused it. */
-    List<Span> registered(List<PartRecord> records) {
+    List<Span> registered(List<PartMeasurementRecord> records) {
         List<Span> known = new ArrayList<>();
-        records.stream().map(PartRecord::ref).distinct().forEach(ref -> {
+        records.stream().map(PartMeasurementRecord::ref).distinct().forEach(ref -> {
             int first = records.stream()
                     .filter(one -> one.ref().equals(ref))
-                    .mapToInt(PartRecord::first)
+                    .mapToInt(PartMeasurementRecord::first)
                     .min()
                     .orElseThrow();
             int last = records.stream()
                     .filter(one -> one.ref().equals(ref))
-                    .mapToInt(PartRecord::last)
+                    .mapToInt(PartMeasurementRecord::last)
                     .max()
                     .orElseThrow();
             known.addAll(partRecordCopyQueries.registered(new Span(ref, first, last)));
@@ -96,7 +96,7 @@ class PartRecordWriter {
     Optional<Written> write(
             SignedInUser who,
             PartRegistrationContext assignment,
-            List<PartRecord> records,
+            List<PartMeasurementRecord> records,
             Optional<PlaceInput> where) {
         Specification demanded = assignment.specification().specification();
         Map<String, Optional<String>> drawers = new HashMap<>();
@@ -124,7 +124,7 @@ class PartRecordWriter {
     }
 
     /** A record that the manufacturer signs for its supplier. */
-    Draft entered(PartRecord record, Specification demanded, String supplier, PartRecordOrigin by) {
+    Draft entered(PartMeasurementRecord record, Specification demanded, String supplier, PartRecordOrigin by) {
         return new Draft(record, record.commit(demanded, this::salt, by.fields(supplier)), supplier);
     }
 
@@ -137,7 +137,7 @@ class PartRecordWriter {
                 .distinct()
                 .forEach(hash -> mediaFileFinder.keep(hash));
         drafts.forEach(one -> partRepository.keep(
-                new PartRecordEntry(one.record(), one.committed(), one.maker(), row, clock.millis()),
+                new StoredPartRecord(one.record(), one.committed(), one.maker(), row, clock.millis()),
                 one.committed().seals()));
     }
 

@@ -12,7 +12,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.supply.part.PartRecord;
+import com.jitrace.app.supply.part.PartMeasurementRecord;
 import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.table.FieldFault;
@@ -91,7 +91,7 @@ public class PartRegistrationService {
         Optional<Code> code = Optional.ofNullable(
                 partCommissioner.read(who.organisation(), List.of(made.code())).get(made.code()));
         if (code.isEmpty()) {
-            return refused(made.code(), PartRecordProblem.CODE_MISTYPED);
+            return refused(made.code(), PartRecordFaultCode.CODE_MISTYPED);
         }
         IssuedItem item =
                 partCommissioner.locate(who.organisation(), List.of(code.get())).get(code.get());
@@ -101,18 +101,18 @@ public class PartRegistrationService {
                         .find(who.organisation(), item.brand(), item.productId())
                         .filter(found -> found.mayUse(item.ref()));
         if (item == null || assignment.isEmpty()) {
-            return refused(code.get().value(), PartRecordProblem.CODE_UNKNOWN);
+            return refused(code.get().value(), PartRecordFaultCode.CODE_UNKNOWN);
         }
         int most = assignment.get().number().tracing() == TracingMode.LOT ? item.batchCount() - item.index() : 1;
         if (made.pieces() < 1 || made.pieces() > most) {
-            return refused(String.valueOf(made.pieces()), PartRecordProblem.CELLS);
+            return refused(String.valueOf(made.pieces()), PartRecordFaultCode.CELLS);
         }
         String subject =
                 item.ref() + "/" + item.index() + (made.pieces() == 1 ? "" : "-" + (item.index() + made.pieces() - 1));
         PartRecordCheck.Result result = new PartRecordCheck(assignment.get(), 0)
                 .check(subject, typed(made), made.lot().strip());
         boolean refuse = result.faults().stream()
-                .anyMatch(fault -> !PartRecordProblem.of(fault).isDeviation() || !withDeviations);
+                .anyMatch(fault -> !PartRecordFaultCode.of(fault).isDeviation() || !withDeviations);
         return refuse ? new NotRegistered(result.faults()) : write(who, assignment.get(), result, where);
     }
 
@@ -121,21 +121,21 @@ public class PartRegistrationService {
             PartRegistrationContext assignment,
             PartRecordCheck.Result result,
             Optional<PlaceInput> where) {
-        PartRecord record = result.record().orElseThrow();
+        PartMeasurementRecord record = result.record().orElseThrow();
         return databases.inTransaction(who.organisation(), () -> {
             partRecordWriter.alone();
             if (!partRecordWriter.registered(List.of(record)).isEmpty()) {
-                return refused(record.subject(), PartRecordProblem.REGISTERED_ALREADY);
+                return refused(record.subject(), PartRecordFaultCode.REGISTERED_ALREADY);
             }
             Optional<UnauthorisedRegion> uncovered = partCommissioner.uncovered(assignment.role(), where);
             if (uncovered.isPresent()) {
-                return new NotRegistered(List.of(PartRecordProblem.REGION.fault(
+                return new NotRegistered(List.of(PartRecordFaultCode.REGION.fault(
                         0, "", uncovered.get().region(), uncovered.get().allowedCodes())));
             }
             Optional<PartRecordWriter.Written> written =
                     partRecordWriter.write(who, assignment, List.of(record), where);
             return written.isEmpty()
-                    ? refused(record.subject(), PartRecordProblem.CODE_UNKNOWN)
+                    ? refused(record.subject(), PartRecordFaultCode.CODE_UNKNOWN)
                     : new Registered(
                             written.get().row(),
                             record.subject(),
@@ -153,7 +153,7 @@ public class PartRegistrationService {
                 made.serial().strip(), made.certificate().strip(), cells);
     }
 
-    private static NotRegistered refused(String value, PartRecordProblem kind) {
+    private static NotRegistered refused(String value, PartRecordFaultCode kind) {
         return new NotRegistered(List.of(kind.fault(0, "", value, "")));
     }
 

@@ -13,17 +13,17 @@ import java.util.List;
 @ApplicationScoped
 class SupplierSheetCodeIssuer {
     private final UnitOfWork unitOfWork;
-    private final SupplierSheetBatchRepository supplierSheetBatchRepository;
+    private final SupplierSheetCodeBatchRepository supplierSheetCodeBatchRepository;
     private final BatchRefGenerator batchRefGenerator;
     private final SupplierLabelAdopter supplierLabelAdopter;
 
     @Inject
     SupplierSheetCodeIssuer(
             UnitOfWork unitOfWork,
-            SupplierSheetBatchRepository supplierSheetBatchRepository,
+            SupplierSheetCodeBatchRepository supplierSheetCodeBatchRepository,
             BatchRefGenerator batchRefGenerator,
             SupplierLabelAdopter supplierLabelAdopter) {
-        this.supplierSheetBatchRepository = supplierSheetBatchRepository;
+        this.supplierSheetCodeBatchRepository = supplierSheetCodeBatchRepository;
         this.unitOfWork = unitOfWork;
         this.batchRefGenerator = batchRefGenerator;
         this.supplierLabelAdopter = supplierLabelAdopter;
@@ -39,12 +39,12 @@ class SupplierSheetCodeIssuer {
 
     /** It must be the transaction's first read. */
     void lock() {
-        supplierSheetBatchRepository.lock();
+        supplierSheetCodeBatchRepository.lock();
     }
 
     /** Returns the submission. */
     long issue(SupplierSheetPlan plan, String ref) {
-        return supplierSheetBatchRepository.add(unitOfWork.user(), plan, ref, unitOfWork.now());
+        return supplierSheetCodeBatchRepository.add(unitOfWork.user(), plan, ref, unitOfWork.now());
     }
 
     static RefusalRollbackException refused(String key, Object... arguments) {

@@ -3,8 +3,8 @@ package com.jitrace.app.supply.registration;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import com.jitrace.app.table.CellValueKind;
-import com.jitrace.app.table.ColumnHeader;
-import com.jitrace.app.table.CsvLine;
+import com.jitrace.app.table.ColumnHeaderDictionary;
+import com.jitrace.app.table.CsvLineWriter;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.text.BilingualText;
@@ -50,15 +50,22 @@ public final class SupplierSheetColumns {
         Stream.of(
                         target.allotment().hasMarks()
                                 ? ImportField.of(
-                                                SERIAL, ColumnHeader.SERIAL, ColumnHeader.OTHER_CODE, ColumnHeader.CODE)
+                                                SERIAL,
+                                                ColumnHeaderDictionary.SERIAL,
+                                                ColumnHeaderDictionary.OTHER_CODE,
+                                                ColumnHeaderDictionary.CODE)
                                         .holding(CellValueKind.NEW_IDENTIFIER)
                                         .required()
-                                : ImportField.of(SERIAL, ColumnHeader.SERIAL, ColumnHeader.OTHER_CODE)
+                                : ImportField.of(
+                                                SERIAL,
+                                                ColumnHeaderDictionary.SERIAL,
+                                                ColumnHeaderDictionary.OTHER_CODE)
                                         .holding(CellValueKind.REFERENCE),
-                        ImportField.of(LOT, ColumnHeader.LOT),
-                        ImportField.of(HEAT, ColumnHeader.HEAT),
-                        ImportField.of(CERTIFICATE, ColumnHeader.CERTIFICATE, ColumnHeader.FILE),
-                        ImportField.of(QUANTITY, ColumnHeader.QUANTITY, ColumnHeader.MOVED_QUANTITY))
+                        ImportField.of(LOT, ColumnHeaderDictionary.LOT),
+                        ImportField.of(HEAT, ColumnHeaderDictionary.HEAT),
+                        ImportField.of(CERTIFICATE, ColumnHeaderDictionary.CERTIFICATE, ColumnHeaderDictionary.FILE),
+                        ImportField.of(
+                                QUANTITY, ColumnHeaderDictionary.QUANTITY, ColumnHeaderDictionary.MOVED_QUANTITY))
                 .forEach(field -> fields.putIfAbsent(field.id(), field));
         return List.copyOf(fields.values());
     }
@@ -90,7 +97,7 @@ public final class SupplierSheetColumns {
                         specification.characteristics().stream().map(SupplierSheetColumns::id))
                 .toList();
         // Excel takes a file without this mark for one in the system's code page
-        return ("\ufeff" + CsvLine.of(header)).getBytes(StandardCharsets.UTF_8);
+        return ("\ufeff" + CsvLineWriter.of(header)).getBytes(StandardCharsets.UTF_8);
     }
 
     private static String id(SpecificationCharacteristic one) {

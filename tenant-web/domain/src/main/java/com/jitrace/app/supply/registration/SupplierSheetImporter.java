@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.attachment.AttachmentService;
-import com.jitrace.app.table.ColumnHeader;
+import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTable;
@@ -34,7 +34,7 @@ public class SupplierSheetImporter implements Importer {
     private static final int SHEET_PIECES_MAX = 100_000;
 
     private final UnitOfWork unitOfWork;
-    private final SupplierSheetTargetFinder supplierSheetTargetFinder;
+    private final SupplierSheetAllotmentFinder supplierSheetAllotmentFinder;
     private final SupplierSheetPlanner planner;
     private final SupplierSheetWriter writer;
     private final AttachmentService attachmentService;
@@ -43,13 +43,13 @@ public class SupplierSheetImporter implements Importer {
     @Inject
     SupplierSheetImporter(
             UnitOfWork unitOfWork,
-            SupplierSheetTargetFinder supplierSheetTargetFinder,
+            SupplierSheetAllotmentFinder supplierSheetAllotmentFinder,
             SupplierSheetPlanner planner,
             SupplierSheetWriter writer,
             AttachmentService attachmentService,
             UploadedZipRepository uploadedZipRepository) {
         this.unitOfWork = unitOfWork;
-        this.supplierSheetTargetFinder = supplierSheetTargetFinder;
+        this.supplierSheetAllotmentFinder = supplierSheetAllotmentFinder;
         this.planner = planner;
         this.writer = writer;
         this.attachmentService = attachmentService;
@@ -89,7 +89,7 @@ public class SupplierSheetImporter implements Importer {
     }
 
     private SupplierSheetTarget target(ImportOptions options) throws UnreadableTableException {
-        return supplierSheetTargetFinder
+        return supplierSheetAllotmentFinder
                 .find(options.text(PARTY), options.text(PRODUCT))
                 .orElseThrow(() -> new UnreadableTableException("sheet.not-authorised"));
     }
@@ -102,7 +102,7 @@ public class SupplierSheetImporter implements Importer {
     @Override
     public Writer check(ImportFileCheck check) throws UnreadableTableException {
         SupplierSheetTarget target = target(check.options());
-        check.askAbout(ColumnHeader.CODE);
+        check.askAbout(ColumnHeaderDictionary.CODE);
         UploadedZip archive = UploadedZip.of(
                 uploadedZipRepository, unitOfWork, check.options().text(UploadedZip.OPTION));
         List<SupplierSheetRow> rows =

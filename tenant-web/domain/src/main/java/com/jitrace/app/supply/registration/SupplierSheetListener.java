@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.part.PartMakerQueries;
-import com.jitrace.app.supply.part.PartRecordEntry;
+import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.EntryCertifiedEvent;
 import com.jitrace.chain.entry.EventDetails;
@@ -48,9 +48,9 @@ class SupplierSheetListener implements DomainEventListener {
         EntryCertifiedEvent issue = event.as(EntryCertifiedEvent.class);
         return databases.inTransaction(brand, () -> {
             if (sheets.beginRegistration(issue.subject())) {
-                List<PartRecordEntry> records = partMakerQueries.records(issue.subject());
+                List<StoredPartRecord> records = partMakerQueries.records(issue.subject());
                 for (int from = 0; from < records.size(); from += PartCommissioner.ENTRIES_MAX) {
-                    List<PartRecordEntry> some =
+                    List<StoredPartRecord> some =
                             records.subList(from, Math.min(records.size(), from + PartCommissioner.ENTRIES_MAX));
                     long submission = outbox.addAgain(brand, issue.author(), entries(issue.author(), some));
                     some.forEach(one -> one.sentWith(submission));
@@ -61,7 +61,7 @@ class SupplierSheetListener implements DomainEventListener {
         });
     }
 
-    private static List<Statement> entries(String brandParty, List<PartRecordEntry> records) {
+    private static List<Statement> entries(String brandParty, List<StoredPartRecord> records) {
         return PartCommissioner.entries(
                 brandParty,
                 records.stream()

@@ -2,9 +2,9 @@ package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.supply.part.PartRecordEntry;
+import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.ShipStatement;
@@ -32,7 +32,7 @@ class SupplierSheetPartRepository {
 
     /** Whether any part that the plan adds has been stored since it was made. */
     boolean hasAny(SupplierSheetPlan plan) {
-        Map<SupplierSheetRow.Key, PartRecordEntry> known =
+        Map<SupplierSheetRow.Key, StoredPartRecord> known =
                 supplierSheetRecordQueries.known(plan.target(), plan.added());
         return plan.added().stream().map(SupplierSheetRow::key).anyMatch(known::containsKey);
     }
@@ -53,14 +53,14 @@ class SupplierSheetPartRepository {
     }
 
     /** Puts parts that were sent back on their way to the gate again; their supplier has recorded no receipt. Returns the submissions. */
-    List<Long> deliverAgain(SignedInUser who, String brandParty, List<PartRecordEntry> sentBack) {
+    List<Long> deliverAgain(SignedInUser who, String brandParty, List<StoredPartRecord> sentBack) {
         return ItemListJoiner.portions(ItemListJoiner.joined(
                         sentBack.stream().flatMap(one -> supplierSheetRecordQueries.sentBack(one).stream())))
                 .stream()
                 .map(some -> outbox.add(
                         who.organisation(),
                         brandParty,
-                        AuthorisedAct.SHIP.written(),
+                        AuthorisableAct.SHIP.written(),
                         who,
                         List.of(new ShipStatement(
                                 new EventGoods.Loose(some), brandParty, Optional.of(brandParty), EventDetails.none()))))

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.registration;
 
-import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.supply.part.PartRecordOrigin;
+import com.jitrace.app.supply.part.StoredPartRecord;
 import java.util.List;
 
 /**
@@ -14,10 +14,10 @@ record SupplierSheetPlan(
         SupplierSheetTarget target,
         String order,
         List<SupplierSheetRow> added,
-        List<PartRecordEntry> deliveredAgain,
+        List<StoredPartRecord> deliveredAgain,
         List<LateCertificate> certificates) {
     /** For parts whose record has none. */
-    record LateCertificate(SupplierSheetRow row, PartRecordEntry stored) {}
+    record LateCertificate(SupplierSheetRow row, StoredPartRecord stored) {}
 
     int pieces() {
         return added.stream().mapToInt(SupplierSheetRow::pieces).sum();

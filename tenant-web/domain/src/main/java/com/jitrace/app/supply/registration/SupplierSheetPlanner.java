@@ -7,8 +7,8 @@ import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.attachment.ItemAttachedFileQueries;
-import com.jitrace.app.supply.part.PartRecord;
-import com.jitrace.app.supply.part.PartRecordEntry;
+import com.jitrace.app.supply.part.PartMeasurementRecord;
+import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.LocalisableMessage;
@@ -50,7 +50,7 @@ class SupplierSheetPlanner {
         SupplierSheetPlan plan =
                 new SupplierSheetPlan(target, order, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         return unitOfWork.inTransaction(() -> {
-            Map<SupplierSheetRow.Key, PartRecordEntry> known = supplierSheetRecordQueries.known(target, rows);
+            Map<SupplierSheetRow.Key, StoredPartRecord> known = supplierSheetRecordQueries.known(target, rows);
             Set<PrintedSerial> taken =
                     supplierSheetRecordQueries.takenMarks(unitOfWork.user().organisation(), rows);
             Set<String> knownSerials = known.keySet().stream()
@@ -58,7 +58,7 @@ class SupplierSheetPlanner {
                     .filter(serial -> !serial.isEmpty())
                     .collect(Collectors.toSet());
             for (SupplierSheetRow row : rows) {
-                PartRecordEntry stored = known.get(row.key());
+                StoredPartRecord stored = known.get(row.key());
                 if (stored != null) {
                     planKnown(check, plan, row, stored);
                 } else if (row.mark().filter(taken::contains).isPresent()) {
@@ -76,8 +76,8 @@ class SupplierSheetPlanner {
     }
 
     private void planKnown(
-            ImportFileCheck check, SupplierSheetPlan plan, SupplierSheetRow row, PartRecordEntry stored) {
-        PartRecord before = supplierSheetRecordQueries.read(stored);
+            ImportFileCheck check, SupplierSheetPlan plan, SupplierSheetRow row, StoredPartRecord stored) {
+        PartMeasurementRecord before = supplierSheetRecordQueries.read(stored);
         String certificate = row.record().certificate();
         boolean sentBack = stored.entered().isPresent()
                 && !supplierSheetRecordQueries.sentBack(stored).isEmpty();

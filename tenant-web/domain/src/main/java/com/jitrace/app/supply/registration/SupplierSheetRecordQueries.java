@@ -4,9 +4,9 @@ import com.jitrace.app.goods.adoption.SupplierLabelAdopter;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.part.PartMakerQueries;
-import com.jitrace.app.supply.part.PartRecord;
-import com.jitrace.app.supply.part.PartRecordEntry;
+import com.jitrace.app.supply.part.PartMeasurementRecord;
 import com.jitrace.app.supply.part.PartRepository;
+import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -39,7 +39,7 @@ class SupplierSheetRecordQueries {
         this.partRepository = partRepository;
     }
 
-    Map<SupplierSheetRow.Key, PartRecordEntry> known(SupplierSheetTarget target, List<SupplierSheetRow> rows) {
+    Map<SupplierSheetRow.Key, StoredPartRecord> known(SupplierSheetTarget target, List<SupplierSheetRow> rows) {
         Map<Boolean, List<SupplierSheetRow.Key>> keys = rows.stream()
                 .map(SupplierSheetRow::key)
                 .collect(Collectors.partitioningBy(key -> key.serial().isEmpty()));
@@ -63,12 +63,12 @@ class SupplierSheetRecordQueries {
                 brand, rows.stream().flatMap(row -> row.mark().stream()).collect(Collectors.toSet()));
     }
 
-    PartRecord read(PartRecordEntry stored) {
+    PartMeasurementRecord read(StoredPartRecord stored) {
         return partRepository.read(stored).record();
     }
 
     /** Those of a record's parts that are on their way back to their maker. */
-    List<BatchItems> sentBack(PartRecordEntry stored) {
+    List<BatchItems> sentBack(StoredPartRecord stored) {
         return ItemStateRun.within(
                         readModelQueries.runs(stored.ref(), stored.first(), stored.last()),
                         stored.first(),

@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.serial.PrintedSerial;
-import com.jitrace.app.supply.part.PartRecord;
-import com.jitrace.app.supply.part.PartRecordEntry;
+import com.jitrace.app.supply.part.PartMeasurementRecord;
+import com.jitrace.app.supply.part.StoredPartRecord;
 import java.util.Optional;
 
 /**
@@ -13,10 +13,15 @@ import java.util.Optional;
  * @param fileName of its certificate, or ""
  */
 record SupplierSheetRow(
-        int line, PartRecord record, int pieces, Optional<PrintedSerial> mark, String fileName, boolean deviates) {
+        int line,
+        PartMeasurementRecord record,
+        int pieces,
+        Optional<PrintedSerial> mark,
+        String fileName,
+        boolean deviates) {
     /** What tells a supplier's parts of one part number apart. */
     record Key(String serial, String lot) {
-        static Key of(PartRecordEntry stored) {
+        static Key of(StoredPartRecord stored) {
             return new Key(stored.serial(), stored.lot());
         }
     }

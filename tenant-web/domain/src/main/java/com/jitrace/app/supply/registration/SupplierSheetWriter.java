@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.part.PartRecordEntry;
+import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.table.SaveResult;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -56,7 +56,7 @@ class SupplierSheetWriter {
                     long changed = Stream.concat(
                                     plan.deliveredAgain().stream(),
                                     plan.certificates().stream().map(SupplierSheetPlan.LateCertificate::stored))
-                            .map(PartRecordEntry::commitment)
+                            .map(StoredPartRecord::commitment)
                             .distinct()
                             .count();
                     return new SaveResult.Stored(

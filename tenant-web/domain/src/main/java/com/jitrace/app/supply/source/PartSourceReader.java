@@ -2,9 +2,9 @@ package com.jitrace.app.supply.source;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.jitrace.app.goods.code.CodeRevealService;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -14,10 +14,10 @@ import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.link.SupplyOriginService;
-import com.jitrace.app.supply.part.PartRecordEntry;
+import com.jitrace.app.supply.link.StandInOriginService;
 import com.jitrace.app.supply.part.PartRecordOrigin;
 import com.jitrace.app.supply.part.PartRepository;
+import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -37,8 +37,8 @@ public class PartSourceReader {
             Caffeine.newBuilder().maximumSize(BATCHES_CACHED_MAX).build();
 
     private final UnitOfWork unitOfWork;
-    private final CodeRevealService codeRevealService;
-    private final SupplyOriginService origins;
+    private final ItemCodeAccessService itemCodeAccessService;
+    private final StandInOriginService standInOriginService;
     private final PartnerLookup partnerLookup;
     private final OrganisationDirectory organisationDirectory;
     private final PartRepository partRepository;
@@ -46,14 +46,14 @@ public class PartSourceReader {
     @Inject
     PartSourceReader(
             UnitOfWork unitOfWork,
-            CodeRevealService codeRevealService,
-            SupplyOriginService origins,
+            ItemCodeAccessService itemCodeAccessService,
+            StandInOriginService standInOriginService,
             PartnerLookup partnerLookup,
             OrganisationDirectory organisationDirectory,
             PartRepository partRepository) {
         this.unitOfWork = unitOfWork;
-        this.codeRevealService = codeRevealService;
-        this.origins = origins;
+        this.itemCodeAccessService = itemCodeAccessService;
+        this.standInOriginService = standInOriginService;
         this.partnerLookup = partnerLookup;
         this.organisationDirectory = organisationDirectory;
         this.partRepository = partRepository;
@@ -75,13 +75,13 @@ public class PartSourceReader {
 
     private List<PartSource> read(
             OrganisationId manufacturer, String ref, ItemStateRun.Span items, boolean wholeLabels) {
-        if (codeRevealService
+        if (itemCodeAccessService
                 .findBatch(ref)
                 .filter(batch -> batch.brand().equals(manufacturer))
                 .isEmpty()) {
             return List.of();
         }
-        List<PartRecordEntry> records = unitOfWork.readDatabaseOf(
+        List<StoredPartRecord> records = unitOfWork.readDatabaseOf(
                 manufacturer,
                 () -> partRepository.records(ref, items.first(), items.last()).stream()
                         .filter(record -> !partRepository.isRefused(record))
@@ -93,13 +93,13 @@ public class PartSourceReader {
 
     /** For one item of a record that the signed-in manufacturer has read. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
-    public Optional<PartSource> of(PartRecordEntry record, int index) {
+    public Optional<PartSource> of(StoredPartRecord record, int index) {
         return sources(unitOfWork.user().organisation(), record, new ItemStateRun.Span(index, index), true).stream()
                 .findFirst();
     }
 
     private List<PartSource> sources(
-            OrganisationId manufacturer, PartRecordEntry record, ItemStateRun.Span items, boolean wholeLabels) {
+            OrganisationId manufacturer, StoredPartRecord record, ItemStateRun.Span items, boolean wholeLabels) {
         return partnerLookup
                 .directory(manufacturer)
                 .find(record.authorParty())
@@ -109,7 +109,7 @@ public class PartSourceReader {
 
     private List<PartSource> sources(
             OrganisationId manufacturer,
-            PartRecordEntry record,
+            StoredPartRecord record,
             String supplier,
             ItemStateRun.Span items,
             boolean wholeLabels) {
@@ -118,8 +118,8 @@ public class PartSourceReader {
                 firstMaker(ref).flatMap(organisationDirectory::find).map(Organisation::name);
         Optional<PartRecordOrigin> entered = record.entered();
         return unitOfWork.readDatabaseOf(manufacturer, () -> {
-            CodeRevealService.RevealedCodes codes =
-                    codeRevealService.openOwn(manufacturer, CodeRevealService.CodePurpose.SINGLE_ITEM, ref, 1);
+            ItemCodeAccessService.RevealedCodes codes =
+                    itemCodeAccessService.openOwn(manufacturer, ItemCodeAccessService.CodePurpose.SINGLE_ITEM, ref, 1);
             return IntStream.rangeClosed(Math.max(items.first(), record.first()), Math.min(items.last(), record.last()))
                     .mapToObj(index -> {
                         String label = codes.serial(index)
@@ -142,7 +142,7 @@ public class PartSourceReader {
 
     private Optional<OrganisationId> firstMaker(String ref) {
         return Optional.ofNullable(makers.getIfPresent(ref)).orElseGet(() -> {
-            Optional<OrganisationId> found = origins.withOriginals(ref).stream()
+            Optional<OrganisationId> found = standInOriginService.withOriginals(ref).stream()
                     .skip(1)
                     .reduce((earlier, later) -> later)
                     .map(IssuedBatch::brand);

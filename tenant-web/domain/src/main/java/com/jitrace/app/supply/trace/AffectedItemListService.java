@@ -11,7 +11,7 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.table.CsvLine;
+import com.jitrace.app.table.CsvLineWriter;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
@@ -74,7 +74,7 @@ public class AffectedItemListService {
         return found.cut()
                 ? Optional.empty()
                 : Optional.of(out -> {
-                    out.write(CsvLine.of(HEADER));
+                    out.write(CsvLineWriter.of(HEADER));
                     for (Map.Entry<String, BitSet> batch : byRef.entrySet()) {
                         write(out, codeLookup.findBatch(batch.getKey()).orElseThrow(), batch.getValue());
                     }
@@ -93,7 +93,7 @@ public class AffectedItemListService {
                 for (int index = items.nextSetBit(run.first());
                         index >= 0 && index <= run.last();
                         index = items.nextSetBit(index + 1)) {
-                    out.write(CsvLine.of(List.of(
+                    out.write(CsvLineWriter.of(List.of(
                             batch.ref() + "/" + index,
                             batch.ref(),
                             String.valueOf(index + 1),

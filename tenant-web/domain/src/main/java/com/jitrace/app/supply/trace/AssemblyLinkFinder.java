@@ -3,10 +3,10 @@ package com.jitrace.app.supply.trace;
 import com.jitrace.app.goods.lot.MaterialUnitRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.projection.BatchOwnerRepository;
+import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
+import com.jitrace.app.sync.readmodel.CountedPartsMovement;
 import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.sync.readmodel.PartQueries;
-import com.jitrace.app.sync.readmodel.StockEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -25,33 +25,33 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class AssemblyLinkFinder {
     private final Databases databases;
-    private final BatchOwnerRepository batchOwnerRepository;
+    private final CodeBatchIssuerRepository codeBatchIssuerRepository;
     private final MaterialUnitRepository materialUnitRepository;
     private final PartQueries partQueries;
 
     @Inject
     AssemblyLinkFinder(
             Databases databases,
-            BatchOwnerRepository batchOwnerRepository,
+            CodeBatchIssuerRepository codeBatchIssuerRepository,
             MaterialUnitRepository materialUnitRepository,
             PartQueries partQueries) {
         this.databases = databases;
-        this.batchOwnerRepository = batchOwnerRepository;
+        this.codeBatchIssuerRepository = codeBatchIssuerRepository;
         this.materialUnitRepository = materialUnitRepository;
         this.partQueries = partQueries;
     }
 
     /** What is or was built into these items. */
-    List<List<TraceSearch.Found>> parts(List<TraceOrigin.Stretch> level, int foundMax) {
+    List<List<AssemblyGraphSearch.Found>> parts(List<TraceOrigin.Stretch> level, int foundMax) {
         return each(level, (genealogy, items) -> {
-            List<TraceSearch.Found> found = new ArrayList<>();
+            List<AssemblyGraphSearch.Found> found = new ArrayList<>();
             for (InstalledPartRange use : genealogy.partsOf(items.ref(), items.span(), foundMax)) {
-                found.add(new TraceSearch.Near(TraceSearch.part(use), use.in(), use.out()));
+                found.add(new AssemblyGraphSearch.Near(AssemblyGraphSearch.part(use), use.in(), use.out()));
             }
-            for (StockEvent event : genealogy.countedInto(items.ref(), items.span(), foundMax)) {
+            for (CountedPartsMovement event : genealogy.countedInto(items.ref(), items.span(), foundMax)) {
                 InstalledPartRange.Deed in = new InstalledPartRange.Deed(
                         event.leafIndex(), event.author(), event.blockTime(), event.region());
-                found.add(new TraceSearch.Counted(
+                found.add(new AssemblyGraphSearch.Counted(
                         event.lot(), event.flow().qty(), materialUnitRepository.ofLot(event.lot()), in));
             }
             return found;
@@ -59,26 +59,27 @@ public class AssemblyLinkFinder {
     }
 
     /** The items into which these are or were built. */
-    List<List<TraceSearch.Found>> uses(List<TraceOrigin.Stretch> level, int foundMax) {
+    List<List<AssemblyGraphSearch.Found>> uses(List<TraceOrigin.Stretch> level, int foundMax) {
         return each(
                 level,
                 (genealogy, items) -> genealogy.usesOf(items.ref(), items.span(), foundMax).stream()
-                        .<TraceSearch.Found>map(
-                                use -> new TraceSearch.Near(TraceSearch.parent(use), use.in(), use.out()))
+                        .<AssemblyGraphSearch.Found>map(use ->
+                                new AssemblyGraphSearch.Near(AssemblyGraphSearch.parent(use), use.in(), use.out()))
                         .toList());
     }
 
-    private List<List<TraceSearch.Found>> each(
+    private List<List<AssemblyGraphSearch.Found>> each(
             List<TraceOrigin.Stretch> level,
-            BiFunction<PartQueries, TraceOrigin.Stretch, List<TraceSearch.Found>> question) {
+            BiFunction<PartQueries, TraceOrigin.Stretch, List<AssemblyGraphSearch.Found>> question) {
         Map<Optional<OrganisationId>, List<Integer>> byBrand = new LinkedHashMap<>();
         for (int i = 0; i < level.size(); i++) {
-            byBrand.computeIfAbsent(batchOwnerRepository.owner(level.get(i).ref()), brand -> new ArrayList<>())
+            byBrand.computeIfAbsent(codeBatchIssuerRepository.owner(level.get(i).ref()), brand -> new ArrayList<>())
                     .add(i);
         }
-        List<List<TraceSearch.Found>> found = new ArrayList<>(Stream.<List<TraceSearch.Found>>generate(List::of)
-                .limit(level.size())
-                .toList());
+        List<List<AssemblyGraphSearch.Found>> found =
+                new ArrayList<>(Stream.<List<AssemblyGraphSearch.Found>>generate(List::of)
+                        .limit(level.size())
+                        .toList());
         byBrand.forEach((brand, places) -> brand.ifPresent(owner -> databases.inTransaction(owner, () -> {
             places.forEach(place -> found.set(place, question.apply(partQueries, level.get(place))));
             return true;

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.trace;
 
-import com.jitrace.app.goods.lot.MaterialUnit;
+import com.jitrace.app.goods.lot.MaterialMeasureUnit;
 import java.util.Map;
 
 /**
@@ -28,7 +28,7 @@ public record FaultImpactSummary(
         long sealed,
         Map<String, Long> stock,
         boolean cut,
-        MaterialUnit unit,
+        MaterialMeasureUnit unit,
         Map<String, Long> byBatch) {
     /** Most items that are counted. */
     public static final long ITEMS_MAX = 5_000_000;

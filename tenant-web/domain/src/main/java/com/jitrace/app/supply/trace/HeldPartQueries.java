@@ -8,7 +8,7 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.Set;
@@ -48,12 +48,12 @@ class HeldPartQueries {
                 .map(run -> new ItemSet.Stretch(hold.target(), run.span()));
     }
 
-    ItemState state(ItemName item) {
+    ItemState state(ItemReference item) {
         return readModelQueries.state(item.batch(), item.index());
     }
 
     /** The item that this one is built into, like 7F3KQ/12; or "". */
-    String around(ItemName item) {
+    String around(ItemReference item) {
         return partQueries
                 .usesOf(item.batch(), new ItemStateRun.Span(item.index(), item.index()), Trace.NODES_MAX)
                 .stream()

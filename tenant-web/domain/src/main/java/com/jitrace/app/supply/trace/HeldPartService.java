@@ -10,7 +10,7 @@ import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.source.PartSourceReader;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -58,16 +58,16 @@ public class HeldPartService {
                 : starts.find(unitOfWork.user().organisation(), query.text())
                         .map(origin -> held.and(origin.pieces()))
                         .orElse(ItemSet.NONE);
-        List<ItemName> items = wanted.stretches().stream()
+        List<ItemReference> items = wanted.stretches().stream()
                 .flatMap(some -> IntStream.rangeClosed(
                                 some.span().first(), some.span().last())
-                        .mapToObj(index -> new ItemName(some.ref(), index)))
+                        .mapToObj(index -> new ItemReference(some.ref(), index)))
                 .limit(PARTS_MAX)
                 .toList();
         return ListRows.of(items, query).map(this::read);
     }
 
-    private HeldPart read(ItemName item) {
+    private HeldPart read(ItemReference item) {
         ItemStateRun.Span one = new ItemStateRun.Span(item.index(), item.index());
         String product = productNameService.find(item.batch()).orElse("");
         Optional<PartSource> source = sources.read(item.batch(), one).stream().findFirst();

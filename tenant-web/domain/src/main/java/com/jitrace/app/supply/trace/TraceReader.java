@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.InstalledPartRange;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -60,7 +60,7 @@ class TraceReader {
     }
 
     /** The journey of the first of these items. */
-    List<ItemEvent> journey(OrganisationId self, TraceOrigin.Stretch items) {
+    List<ItemJourneyStep> journey(OrganisationId self, TraceOrigin.Stretch items) {
         return databases.inTransaction(
                 self, () -> readModelQueries.journey(items.ref(), items.span().first()));
     }
@@ -74,22 +74,22 @@ class TraceReader {
                         .toList());
     }
 
-    Trace trace(OrganisationId self, TraceOrigin origin, TraceSearch.Neighbours neighbours) {
-        TraceSearch walk = TraceSearch.from(origin.items(), neighbours, Trace.NODES_MAX);
+    Trace trace(OrganisationId self, TraceOrigin origin, AssemblyGraphSearch.Neighbours neighbours) {
+        AssemblyGraphSearch walk = AssemblyGraphSearch.from(origin.items(), neighbours, Trace.NODES_MAX);
         Map<TraceOrigin.Stretch, TraceStopReader.Told> told =
                 databases.inTransaction(self, () -> knownStopsFactory.read(readModelQueries, stops(walk)));
         Map<String, String> names = names(
                 told.keySet().stream().map(TraceOrigin.Stretch::ref).distinct().toList());
         return databases.inTransaction(self, () -> {
             List<TraceNode> nodes = new ArrayList<>();
-            for (TraceSearch.Step step : walk.steps()) {
-                if (step.found() instanceof TraceSearch.Near near) {
+            for (AssemblyGraphSearch.Step step : walk.steps()) {
+                if (step.found() instanceof AssemblyGraphSearch.Near near) {
                     TraceStopReader.Told one = told.get(near.items());
                     TraceNode.Content content =
                             one == null ? new TraceNode.Sealed(near.items().count()) : items(near.items(), one, names);
                     nodes.add(new TraceNode(nodes.size(), step.before(), step.depth(), content, near.in(), near.out()));
                 } else {
-                    TraceSearch.Counted counted = (TraceSearch.Counted) step.found();
+                    AssemblyGraphSearch.Counted counted = (AssemblyGraphSearch.Counted) step.found();
                     nodes.add(new TraceNode(
                             nodes.size(),
                             step.before(),
@@ -103,11 +103,11 @@ class TraceReader {
         });
     }
 
-    private static List<TraceOrigin.Stretch> stops(TraceSearch walk) {
+    private static List<TraceOrigin.Stretch> stops(AssemblyGraphSearch walk) {
         return walk.steps().stream()
-                .map(TraceSearch.Step::found)
-                .filter(TraceSearch.Near.class::isInstance)
-                .map(near -> ((TraceSearch.Near) near).items())
+                .map(AssemblyGraphSearch.Step::found)
+                .filter(AssemblyGraphSearch.Near.class::isInstance)
+                .map(near -> ((AssemblyGraphSearch.Near) near).items())
                 .distinct()
                 .toList();
     }
@@ -139,7 +139,7 @@ class TraceReader {
                 told.records());
     }
 
-    private TraceNode.Content pieces(TraceSearch.Counted counted) {
+    private TraceNode.Content pieces(AssemblyGraphSearch.Counted counted) {
 
         Optional<CertifiedLot> lot = partQueries.lot(counted.lot());
         if (lot.isEmpty() && partQueries.flowsOf(counted.lot(), 1).isEmpty()) {

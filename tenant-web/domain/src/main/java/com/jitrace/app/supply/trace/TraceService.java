@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -38,7 +38,7 @@ public class TraceService {
     }
 
     /** The visible journey of the named item; empty when the text names several. */
-    public List<ItemEvent> readWay(String typed) {
+    public List<ItemJourneyStep> readWay(String typed) {
         OrganisationId self = user.required().organisation();
         return origins.find(self, typed)
                 .filter(origin -> origin.count() == 1)

@@ -8,8 +8,8 @@ import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.link.SupplyShipmentRepository;
-import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.supply.part.PartRepository;
+import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -150,9 +150,9 @@ class TraceStartResolver {
     }
 
     private Optional<TraceOrigin> recorded(String text) {
-        List<PartRecordEntry> all = partRepository.numbered(text);
+        List<StoredPartRecord> all = partRepository.numbered(text);
         // a distributor knows the maker's lot only from the records of stand-ins
-        List<PartRecordEntry> records = Optional.of(supplyShipmentRepository.withoutStandIns(all))
+        List<StoredPartRecord> records = Optional.of(supplyShipmentRepository.withoutStandIns(all))
                 .filter(own -> !own.isEmpty())
                 .orElse(all);
         long lots = records.stream()

@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.trace;
 
-import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.supply.part.PartRepository;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.supply.part.StoredPartRecord;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -61,8 +61,8 @@ final class TraceStopReader {
     private void read(String ref, List<Integer> indexes) {
         ItemStateRun.Span span = new ItemStateRun.Span(indexes.get(0), indexes.get(indexes.size() - 1));
         List<ItemStateRun> runs = readModelQueries.runs(ref, span.first(), span.last());
-        List<ItemEvent> makings = readModelQueries.makings(ref, span);
-        List<PartRecordEntry> records = partRepository.records(ref, span.first(), span.last());
+        List<ItemJourneyStep> makings = readModelQueries.makings(ref, span);
+        List<StoredPartRecord> records = partRepository.records(ref, span.first(), span.last());
         for (int index : indexes) {
             runs.stream()
                     .filter(run -> run.first() <= index && index <= run.last())
@@ -75,15 +75,15 @@ final class TraceStopReader {
         }
     }
 
-    private static String maker(List<ItemEvent> makings, int index) {
+    private static String maker(List<ItemJourneyStep> makings, int index) {
         return makings.stream()
                 .filter(event -> event.first() <= index && index <= event.last())
-                .min(Comparator.comparingLong(ItemEvent::leafIndex))
-                .map(ItemEvent::author)
+                .min(Comparator.comparingLong(ItemJourneyStep::leafIndex))
+                .map(ItemJourneyStep::author)
                 .orElse("");
     }
 
-    private int count(String ref, List<PartRecordEntry> records, int index) {
+    private int count(String ref, List<StoredPartRecord> records, int index) {
         return records.size() < PartRepository.ROWS_MAX
                 ? (int) records.stream()
                         .filter(record -> record.first() <= index && index <= record.last())
@@ -91,10 +91,10 @@ final class TraceStopReader {
                 : partRepository.records(ref, index).size();
     }
 
-    private static String lot(List<PartRecordEntry> records, int index) {
+    private static String lot(List<StoredPartRecord> records, int index) {
         return records.stream()
                 .filter(record -> record.first() <= index && index <= record.last())
-                .map(PartRecordEntry::lot)
+                .map(StoredPartRecord::lot)
                 .findFirst()
                 .orElse("");
     }

@@ -1,16 +1,16 @@
 package com.jitrace.app.supply.trace;
 
-import com.jitrace.app.goods.lot.MaterialUnit;
+import com.jitrace.app.goods.lot.MaterialMeasureUnit;
 import com.jitrace.app.goods.lot.MaterialUnitRepository;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.projection.BatchOwnerRepository;
-import com.jitrace.app.sync.readmodel.CountedStock;
+import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.UncodedPartStock;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -84,7 +84,7 @@ public class WhereUsedFinder {
     record Found(Items items, boolean cut) {}
 
     private final Databases databases;
-    private final BatchOwnerRepository batchOwnerRepository;
+    private final CodeBatchIssuerRepository codeBatchIssuerRepository;
     private final ReadModelQueries readModelQueries;
     private final MaterialUnitRepository materialUnitRepository;
     private final PartQueries partQueries;
@@ -92,12 +92,12 @@ public class WhereUsedFinder {
     @Inject
     WhereUsedFinder(
             Databases databases,
-            BatchOwnerRepository batchOwnerRepository,
+            CodeBatchIssuerRepository codeBatchIssuerRepository,
             ReadModelQueries readModelQueries,
             MaterialUnitRepository materialUnitRepository,
             PartQueries partQueries) {
         this.databases = databases;
-        this.batchOwnerRepository = batchOwnerRepository;
+        this.codeBatchIssuerRepository = codeBatchIssuerRepository;
         this.readModelQueries = readModelQueries;
         this.materialUnitRepository = materialUnitRepository;
         this.partQueries = partQueries;
@@ -119,7 +119,7 @@ public class WhereUsedFinder {
             });
         }
         Items fresh = all.take(next);
-        for (int depth = 1; depth < TraceSearch.DEPTH_MAX && !fresh.isEmpty(); depth++) {
+        for (int depth = 1; depth < AssemblyGraphSearch.DEPTH_MAX && !fresh.isEmpty(); depth++) {
             if (all.count() > FaultImpactSummary.ITEMS_MAX) {
                 return new Found(all, true);
             }
@@ -185,7 +185,7 @@ public class WhereUsedFinder {
         return databases.inTransaction(
                 self,
                 () -> partQueries.stockOf(lot, STOCK_ROWS_MAX).stream()
-                        .map(CountedStock::holder)
+                        .map(UncodedPartStock::holder)
                         .filter(holder -> holder.contains("/"))
                         .toList());
     }
@@ -193,7 +193,7 @@ public class WhereUsedFinder {
     /** The items that directly contain these now. */
     private Items above(Items level) {
         Items above = new Items();
-        level.byRef.forEach((ref, bits) -> batchOwnerRepository
+        level.byRef.forEach((ref, bits) -> codeBatchIssuerRepository
                 .owner(ref)
                 .ifPresent(owner -> databases.inTransaction(owner, () -> {
                     partQueries.insideNow(ref, bits, (first, last, parentRef, parentIndex) -> {
@@ -245,7 +245,7 @@ public class WhereUsedFinder {
                     items - told[0],
                     stock(origin.lot()),
                     found.cut(),
-                    origin.lot().isEmpty() ? MaterialUnit.PIECE : materialUnitRepository.ofLot(origin.lot()),
+                    origin.lot().isEmpty() ? MaterialMeasureUnit.PIECE : materialUnitRepository.ofLot(origin.lot()),
                     byBatch);
         });
     }

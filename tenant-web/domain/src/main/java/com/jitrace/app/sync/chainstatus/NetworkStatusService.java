@@ -3,7 +3,7 @@ package com.jitrace.app.sync.chainstatus;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.NetworkState;
+import com.jitrace.chain.gateway.ChainNetworkStatus;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
@@ -18,7 +18,7 @@ public class NetworkStatusService {
         this.chain = chain;
     }
 
-    public NetworkState now() {
+    public ChainNetworkStatus now() {
         return chain.network();
     }
 }

@@ -5,7 +5,7 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.jitrace.chain.checkpoint.CheckpointCertificate;
 import com.jitrace.chain.checkpoint.CheckpointText;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.NetworkState;
+import com.jitrace.chain.gateway.ChainNetworkStatus;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -24,7 +24,7 @@ public class PublicChainFacts {
     /** @param root of the log after it, base64 */
     public record BlockLine(long height, long time, long size, String root) {}
 
-    private final LoadingCache<ChainGateway, NetworkState> network =
+    private final LoadingCache<ChainGateway, ChainNetworkStatus> network =
             Caffeine.newBuilder().expireAfterWrite(KEPT).build(ChainGateway::network);
     private final LoadingCache<ChainGateway, List<BlockLine>> blocks =
             Caffeine.newBuilder().expireAfterWrite(KEPT).build(PublicChainFacts::newest);
@@ -43,14 +43,14 @@ public class PublicChainFacts {
         return id;
     }
 
-    public NetworkState network() {
+    public ChainNetworkStatus network() {
         return network.get(chain);
     }
 
     /** Whether this node alone certifies blocks; false when its state cannot be read. */
     public boolean isOnlyValidator() {
         try {
-            NetworkState state = network();
+            ChainNetworkStatus state = network();
             return state.validating() && state.validators().size() == 1;
         } catch (RuntimeException e) {
             LOG.log(Level.FINE, "the validators could not be read", e);

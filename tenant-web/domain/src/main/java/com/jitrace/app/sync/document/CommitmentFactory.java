@@ -29,12 +29,12 @@ public class CommitmentFactory {
         return opening.commitment();
     }
 
-    /** The same for a caller that stores many openings at once. A step with own values is committed as a {@link CommittedStep}. */
+    /** The same for a caller that stores many openings at once. A step with own values is committed as a {@link StepValueCommitments}. */
     public CommitmentOpening commitTo(CanonicalJson value) {
         byte[] salt = new byte[com.jitrace.chain.merkle.SaltedOpening.SALT_BYTES];
         random.nextBytes(salt);
-        String commitment = StepDocument.of(value)
-                .flatMap(step -> CommittedStep.of(salt, step))
+        String commitment = StepPackValuesDocument.of(value)
+                .flatMap(step -> StepValueCommitments.of(salt, step))
                 .map(sealedStep -> Hash.over(sealedStep.list().canonical()))
                 .orElseGet(() -> new com.jitrace.chain.merkle.SaltedOpening(salt, value.canonical()).commitment())
                 .hex();

@@ -4,13 +4,13 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
-import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.ReadModelCursorRepository;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -32,7 +32,7 @@ public class JourneyCache {
     private static final Duration AGE_MAX = Duration.ofMinutes(15);
 
     /** @param steps up to the cursor, oldest first */
-    public record ItemAtCursor(ReadModelQueries.StateAtCursor current, List<ItemEvent> steps) {}
+    public record ItemAtCursor(ReadModelQueries.StateAtCursor current, List<ItemJourneyStep> steps) {}
 
     /** The block and the step up to which a brand's pages are right. Pages are read and changed under its lock. */
     private static final class Position {
@@ -48,9 +48,9 @@ public class JourneyCache {
             .expireAfterWrite(AGE_MAX)
             .executor(Runnable::run)
             .build();
-    private final Cache<PageKey, JourneyPage> pages = Caffeine.newBuilder()
+    private final Cache<PageKey, ItemJourneyStorageChunk> pages = Caffeine.newBuilder()
             .maximumWeight(BYTES_MAX)
-            .weigher((PageKey key, JourneyPage page) -> page.bytes())
+            .weigher((PageKey key, ItemJourneyStorageChunk page) -> page.bytes())
             .expireAfterAccess(AGE_MAX)
             .executor(Runnable::run)
             .build();
@@ -76,12 +76,12 @@ public class JourneyCache {
      *
      * @param dueHeight of the last block that is known to concern the brand; no older cursor is taken from a cache
      */
-    public ItemAtCursor of(OrganisationId brand, ItemName item, long dueHeight) {
+    public ItemAtCursor of(OrganisationId brand, ItemReference item, long dueHeight) {
         Position position = positions.get(brand, unknown -> new Position());
-        PageKey key = new PageKey(position, item.batch(), item.index() / JourneyPage.ITEMS);
+        PageKey key = new PageKey(position, item.batch(), item.index() / ItemJourneyStorageChunk.ITEMS);
         ReadModelCursor cursor = cache.get(CURSOR, List.of(dueHeight), readModelCursorRepository::find);
         boolean current = cursor.height() >= dueHeight && cursor.height() == position.height;
-        JourneyPage page = current ? pages.getIfPresent(key) : null;
+        ItemJourneyStorageChunk page = current ? pages.getIfPresent(key) : null;
         if (page == null) {
             return readAndLearn(brand, key, item.index());
         }
@@ -106,8 +106,8 @@ public class JourneyCache {
                 positions.put(brand, anew);
                 return readAndLearn(brand, new PageKey(anew, key.ref(), key.number()), index);
             }
-            JourneyPage page = Optional.ofNullable(pages.getIfPresent(key))
-                    .orElseGet(() -> JourneyPage.read(itemEventRepository, key.ref(), key.number()));
+            ItemJourneyStorageChunk page = Optional.ofNullable(pages.getIfPresent(key))
+                    .orElseGet(() -> ItemJourneyStorageChunk.read(itemEventRepository, key.ref(), key.number()));
             page.learn(index, item);
             pages.put(key, page);
             return item;
@@ -144,8 +144,8 @@ public class JourneyCache {
     }
 
     private void forget(Position position, ItemEventRepository.MovedItems items) {
-        for (int number = items.firstIndex() / JourneyPage.ITEMS;
-                number <= items.lastIndex() / JourneyPage.ITEMS;
+        for (int number = items.firstIndex() / ItemJourneyStorageChunk.ITEMS;
+                number <= items.lastIndex() / ItemJourneyStorageChunk.ITEMS;
                 number++) {
             PageKey key = new PageKey(position, items.ref(), number);
             if (items.areFew()) {

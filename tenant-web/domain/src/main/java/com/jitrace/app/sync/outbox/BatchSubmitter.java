@@ -34,7 +34,7 @@ class BatchSubmitter {
 
     private final Databases databases;
     private final ChainGateway chain;
-    private final BatchDataDeliverer batchDataDeliverer;
+    private final PreSubmitDataDeliverer preSubmitDataDeliverer;
     private final BatchOutcomeRecorder batchOutcomeRecorder;
     private final OutboxRepository outboxRepository;
 
@@ -42,12 +42,12 @@ class BatchSubmitter {
     BatchSubmitter(
             Databases databases,
             ChainGateway chain,
-            BatchDataDeliverer batchDataDeliverer,
+            PreSubmitDataDeliverer preSubmitDataDeliverer,
             BatchOutcomeRecorder batchOutcomeRecorder,
             OutboxRepository outboxRepository) {
         this.databases = databases;
         this.chain = chain;
-        this.batchDataDeliverer = batchDataDeliverer;
+        this.preSubmitDataDeliverer = preSubmitDataDeliverer;
         this.batchOutcomeRecorder = batchOutcomeRecorder;
         this.outboxRepository = outboxRepository;
     }
@@ -62,7 +62,7 @@ class BatchSubmitter {
      * sale.
      */
     private List<OutboxRepository.Head> submitInOrder(OrganisationId organisation, List<OutboxRepository.Head> open) {
-        SignedBatchReader parcels = batchDataDeliverer.parcels(organisation, open);
+        SignedBatchReader parcels = preSubmitDataDeliverer.parcels(organisation, open);
         List<OutboxRepository.Head> accepted = new ArrayList<>();
         List<String> undecidedSales = new ArrayList<>();
         for (OutboxRepository.Head batch : open) {
@@ -120,10 +120,10 @@ class BatchSubmitter {
         } else if (expired && wasNotTaken(outcome)) {
             return Step.EXPIRED;
         }
-        return switch (batchDataDeliverer.deliver(organisation, batch, parcels)) {
-            case BatchDataDeliverer.Ready(SignedBatch bytes) -> submit(organisation, batch, bytes);
-            case BatchDataDeliverer.Parked() -> Step.PARKED;
-            case BatchDataDeliverer.Blocked() -> Step.BLOCKED;
+        return switch (preSubmitDataDeliverer.deliver(organisation, batch, parcels)) {
+            case PreSubmitDataDeliverer.Ready(SignedBatch bytes) -> submit(organisation, batch, bytes);
+            case PreSubmitDataDeliverer.Parked() -> Step.PARKED;
+            case PreSubmitDataDeliverer.Blocked() -> Step.BLOCKED;
         };
     }
 

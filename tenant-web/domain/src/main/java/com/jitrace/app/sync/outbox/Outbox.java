@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.chainstatus.ChainAvailability;
 import com.jitrace.app.sync.outbox.OutboxGatheringWindow.WaitLimits;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.EntryName;
+import com.jitrace.chain.entry.ChainEntryReference;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -140,8 +140,8 @@ public class Outbox {
     /** A decision whose statements are certified, with what a correction must name. */
     public record Certified(String batchId, int firstEntry, String partyId, List<Statement> statements) {
         /** The name of one of its statements on the chain, where other decisions may share the batch. */
-        public EntryName entry(int statement) {
-            return new EntryName(batchId, firstEntry + statement);
+        public ChainEntryReference entry(int statement) {
+            return new ChainEntryReference(batchId, firstEntry + statement);
         }
     }
 

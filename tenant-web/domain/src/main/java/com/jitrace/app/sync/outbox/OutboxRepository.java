@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.BatchRefusal;
 import com.jitrace.chain.entry.IndexRanges;
-import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackGoodsStatement;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.signing.SignedBatch;
 import jakarta.enterprise.context.Dependent;
@@ -331,13 +331,13 @@ public class OutboxRepository {
     }
 
     /** The packings that are not certified yet. */
-    public List<PackStatement> openPackings() {
+    public List<PackGoodsStatement> openPackings() {
         return Sql.of("SELECT statements FROM outbox WHERE state IN ('WAITING', 'SUBMITTED') AND subject = 'pack'")
                 .texts(session)
                 .stream()
                 .flatMap(text -> StatementCodec.read(text).stream())
-                .filter(PackStatement.class::isInstance)
-                .map(PackStatement.class::cast)
+                .filter(PackGoodsStatement.class::isInstance)
+                .map(PackGoodsStatement.class::cast)
                 .toList();
     }
 

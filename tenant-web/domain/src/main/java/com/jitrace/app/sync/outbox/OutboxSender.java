@@ -22,7 +22,7 @@ public class OutboxSender {
     private final Databases databases;
     private final OutboxSigner outboxSigner;
     private final BatchSubmitter batchSubmitter;
-    private final BatchDataDeliverer batchDataDeliverer;
+    private final PreSubmitDataDeliverer preSubmitDataDeliverer;
     private final Clock clock;
     private final OutboxSendLease turn;
     private final OutboxRepository outboxRepository;
@@ -35,14 +35,14 @@ public class OutboxSender {
             Databases databases,
             OutboxSigner outboxSigner,
             BatchSubmitter batchSubmitter,
-            BatchDataDeliverer batchDataDeliverer,
+            PreSubmitDataDeliverer preSubmitDataDeliverer,
             WebNode node,
             Clock clock,
             OutboxRepository outboxRepository) {
         this.databases = databases;
         this.outboxSigner = outboxSigner;
         this.batchSubmitter = batchSubmitter;
-        this.batchDataDeliverer = batchDataDeliverer;
+        this.preSubmitDataDeliverer = preSubmitDataDeliverer;
         this.clock = clock;
         this.turn = new OutboxSendLease(outboxRepository, databases, node, clock);
         this.outboxRepository = outboxRepository;
@@ -53,7 +53,7 @@ public class OutboxSender {
      * caller should then call again soon.
      */
     public boolean round(OrganisationId organisation) {
-        Map<Long, Long> parked = batchDataDeliverer.retryParked(organisation);
+        Map<Long, Long> parked = preSubmitDataDeliverer.retryParked(organisation);
         List<OutboxRepository.Head> open =
                 databases.readOnly(organisation, () -> outboxRepository.heads(parked.keySet(), ROWS_PER_ROUND));
         if (open.isEmpty() && parked.isEmpty()) {
@@ -93,7 +93,7 @@ public class OutboxSender {
 
     /** The number of batches that wait for another organisation's database, or for a batch that does. */
     public int parkedBatches() {
-        return batchDataDeliverer.parkedBatches();
+        return preSubmitDataDeliverer.parkedBatches();
     }
 
     /** How long the oldest statement that the last rounds saw has waited to be final in its read model; 0 if none waits. */

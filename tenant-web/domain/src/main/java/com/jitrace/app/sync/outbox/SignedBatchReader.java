@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.CommitmentOpening;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
-import com.jitrace.app.sync.document.StepDocument;
+import com.jitrace.app.sync.document.StepPackValuesDocument;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventPlace;
 import com.jitrace.chain.entry.GoodsEventStatement;
@@ -132,7 +132,8 @@ final class SignedBatchReader {
         return Stream.concat(
                         commitmentOpeningRepository.findAll(places).stream(),
                         commitmentOpeningRepository.findAll(documents).stream()
-                                .filter(opening -> StepDocument.of(opening).isPresent()))
+                                .filter(opening ->
+                                        StepPackValuesDocument.of(opening).isPresent()))
                 .toList();
     }
 }

@@ -9,7 +9,7 @@ import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.CountedPartsStatement;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.IssueCodesStatement;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.LiftRecallStatement;
 import com.jitrace.chain.entry.LotStatement;
 import com.jitrace.chain.entry.MovementStatement;
@@ -112,7 +112,7 @@ final class StatementSubjects {
         some.ranges().ranges().forEach(range -> itemsOf(some.batch()).set(range.first(), range.last() + 1));
     }
 
-    private void add(ItemName item) {
+    private void add(ItemReference item) {
         itemsOf(item.batch()).set(item.index());
     }
 

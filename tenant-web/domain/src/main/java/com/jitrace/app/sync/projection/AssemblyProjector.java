@@ -1,11 +1,11 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.sync.readmodel.CountedPartsMovement;
 import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.StockEvent;
 import com.jitrace.chain.entry.AssembleStatement;
 import com.jitrace.chain.entry.AssemblyStatement;
 import com.jitrace.chain.entry.BatchItems;
@@ -71,11 +71,12 @@ final class AssemblyProjector {
             }
             journal.items(step, "", items.batch(), spans, after);
         }
-        StockProjector stock = new StockProjector(projectionRepository, genealogy, slice, journal);
+        UncodedStockProjector stock = new UncodedStockProjector(projectionRepository, genealogy, slice, journal);
         String name = building.item().toString();
         for (AssemblyStatement.Quantity some : building.parts().stock()) {
-            StockEvent.Flow flow =
-                    in ? new StockEvent.Flow(author, name, some.qty()) : new StockEvent.Flow(name, author, some.qty());
+            CountedPartsMovement.Flow flow = in
+                    ? new CountedPartsMovement.Flow(author, name, some.qty())
+                    : new CountedPartsMovement.Flow(name, author, some.qty());
             stock.write(some.lot(), step, flow, told);
         }
         projectionRepository.flush();

@@ -1,14 +1,14 @@
 package com.jitrace.app.sync.projection;
 
-import com.jitrace.app.sync.readmodel.BatchQueries;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
+import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemRunBuffer;
 import com.jitrace.app.sync.readmodel.ItemRunTable;
 import com.jitrace.app.sync.readmodel.ItemRunTableRepository;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.Dependent;
@@ -30,13 +30,13 @@ final class BlockChanges {
 
     private final ProjectionRepository projectionRepository;
 
-    private final BatchQueries batchQueries;
+    private final BatchLotAndProductQueries batchLotAndProductQueries;
     private final ItemEventRepository itemEventRepository;
     private final UnitRepository unitRepository;
     private final GoodsSumProjector sums;
-    private final List<ItemEvent> steps = new ArrayList<>();
+    private final List<ItemJourneyStep> steps = new ArrayList<>();
     private final Map<String, Boolean> ownBatches = new HashMap<>();
-    private final Map<String, Optional<RecallFlag>> unitRecalls = new HashMap<>();
+    private final Map<String, Optional<CertifiedRecall>> unitRecalls = new HashMap<>();
     private Optional<Boolean> anyUnitRecalled = Optional.empty();
     private final Set<String> unknownUnits = new HashSet<>();
     private boolean copiedRecall;
@@ -44,14 +44,14 @@ final class BlockChanges {
     BlockChanges(
             ProjectionRepository projectionRepository,
             ShipmentRepository shipmentRepository,
-            BatchQueries batchQueries,
+            BatchLotAndProductQueries batchLotAndProductQueries,
             ItemEventRepository itemEventRepository,
             ReadModelQueries readModelQueries,
             ItemRunTableRepository itemRunTableRepository,
             UnitRepository unitRepository) {
         this.projectionRepository = projectionRepository;
-        this.sums = new GoodsSumProjector(projectionRepository, shipmentRepository, batchQueries);
-        this.batchQueries = batchQueries;
+        this.sums = new GoodsSumProjector(projectionRepository, shipmentRepository, batchLotAndProductQueries);
+        this.batchLotAndProductQueries = batchLotAndProductQueries;
         this.itemEventRepository = itemEventRepository;
         this.unitRepository = unitRepository;
 
@@ -68,12 +68,12 @@ final class BlockChanges {
         return sums;
     }
 
-    void add(ItemEvent step) {
+    void add(ItemJourneyStep step) {
         steps.add(step);
     }
 
     /** Stores the recall of items that have left a recalled unit. */
-    void addCopy(RecallFlag flag) {
+    void addCopy(CertifiedRecall flag) {
         projectionRepository.insert(flag);
         copiedRecall = true;
     }
@@ -87,7 +87,7 @@ final class BlockChanges {
         runs.preload(items);
         Set<String> refs = items.stream().map(BatchItems::batch).collect(Collectors.toSet());
         if (refs.size() > 1) {
-            batchQueries.productsByRef(refs).keySet().forEach(ref -> ownBatches.put(ref, true));
+            batchLotAndProductQueries.productsByRef(refs).keySet().forEach(ref -> ownBatches.put(ref, true));
         }
     }
 
@@ -111,7 +111,7 @@ final class BlockChanges {
     }
 
     /** The oldest recall in force of a unit, or of one around it. */
-    Optional<RecallFlag> recallOf(String unit) {
+    Optional<CertifiedRecall> recallOf(String unit) {
         if (anyUnitRecalled.isEmpty()) {
             anyUnitRecalled = Optional.of(projectionRepository.hasUnitRecall());
         }
@@ -141,7 +141,7 @@ final class BlockChanges {
         private final ShipmentRepository shipmentRepository;
         private final ProjectionRepository projectionRepository;
 
-        private final BatchQueries batchQueries;
+        private final BatchLotAndProductQueries batchLotAndProductQueries;
         private final ItemEventRepository itemEventRepository;
         private final ReadModelQueries readModelQueries;
         private final ItemRunTableRepository itemRunTableRepository;
@@ -151,14 +151,14 @@ final class BlockChanges {
         Factory(
                 ProjectionRepository projectionRepository,
                 ShipmentRepository shipmentRepository,
-                BatchQueries batchQueries,
+                BatchLotAndProductQueries batchLotAndProductQueries,
                 ItemEventRepository itemEventRepository,
                 ReadModelQueries readModelQueries,
                 ItemRunTableRepository itemRunTableRepository,
                 UnitRepository unitRepository) {
             this.projectionRepository = projectionRepository;
             this.shipmentRepository = shipmentRepository;
-            this.batchQueries = batchQueries;
+            this.batchLotAndProductQueries = batchLotAndProductQueries;
             this.itemEventRepository = itemEventRepository;
             this.readModelQueries = readModelQueries;
             this.itemRunTableRepository = itemRunTableRepository;
@@ -169,7 +169,7 @@ final class BlockChanges {
             return new BlockChanges(
                     projectionRepository,
                     shipmentRepository,
-                    batchQueries,
+                    batchLotAndProductQueries,
                     itemEventRepository,
                     readModelQueries,
                     itemRunTableRepository,

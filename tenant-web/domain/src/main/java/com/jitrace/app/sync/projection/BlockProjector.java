@@ -1,6 +1,6 @@
 package com.jitrace.app.sync.projection;
 
-import com.jitrace.app.sync.readmodel.BrandKeyOnChain;
+import com.jitrace.app.sync.readmodel.BrandOwnKeyOnChain;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
@@ -15,37 +15,37 @@ import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.app.sync.routing.EntryPosition;
-import com.jitrace.app.sync.routing.PackingList;
+import com.jitrace.app.sync.routing.ShippedUnitSnapshot;
 import com.jitrace.chain.entry.AdmitStatement;
 import com.jitrace.chain.entry.AssemblyStatement;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.AuthoriseStatement;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.CodeLicenceStatement;
 import com.jitrace.chain.entry.CorrectStatement;
 import com.jitrace.chain.entry.CountedPartsStatement;
 import com.jitrace.chain.entry.CountersignStatement;
-import com.jitrace.chain.entry.DeclarationStatement;
+import com.jitrace.chain.entry.DocumentCommitmentStatement;
 import com.jitrace.chain.entry.EquivocationStatement;
 import com.jitrace.chain.entry.GovernanceStatement;
 import com.jitrace.chain.entry.IssueCodesStatement;
 import com.jitrace.chain.entry.KeyRevocationStatement;
 import com.jitrace.chain.entry.KeyVetoStatement;
-import com.jitrace.chain.entry.LicenceStatement;
 import com.jitrace.chain.entry.LiftRecallStatement;
 import com.jitrace.chain.entry.LotStatement;
 import com.jitrace.chain.entry.MovementStatement;
 import com.jitrace.chain.entry.NewKeyStatement;
 import com.jitrace.chain.entry.NewPartyStatement;
-import com.jitrace.chain.entry.NoteStatement;
 import com.jitrace.chain.entry.OperatorsChangeStatement;
 import com.jitrace.chain.entry.OwnKeyChangeStatement;
 import com.jitrace.chain.entry.OwnershipStatement;
-import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackGoodsStatement;
 import com.jitrace.chain.entry.PackingStatement;
 import com.jitrace.chain.entry.PartyChangeStatement;
+import com.jitrace.chain.entry.PartyMasterDataStatement;
 import com.jitrace.chain.entry.ProductStatement;
 import com.jitrace.chain.entry.RecallOrLiftStatement;
 import com.jitrace.chain.entry.RecallStatement;
-import com.jitrace.chain.entry.RevokeStatement;
+import com.jitrace.chain.entry.RevokeAuthorisationStatement;
 import com.jitrace.chain.entry.ShipStatement;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.entry.ValidatorChangeStatement;
@@ -66,21 +66,21 @@ final class BlockProjector {
     private final BlockChanges rows;
 
     private final ProjectionRepository projectionRepository;
-    private final BrandKeyOnChain brandKeyOnChain;
+    private final BrandOwnKeyOnChain brandOwnKeyOnChain;
     private final PartQueries partQueries;
     private final UnitRepository unitRepository;
 
     BlockProjector(
             BlockChanges.Factory blockRowsFactory,
             ProjectionRepository projectionRepository,
-            BrandKeyOnChain brandKeyOnChain,
+            BrandOwnKeyOnChain brandOwnKeyOnChain,
             PartQueries partQueries,
             UnitRepository unitRepository,
             ReadModelQueries readModelQueries,
             ChainVisibility slice,
             BlockEntrySlice block) {
         this.projectionRepository = projectionRepository;
-        this.brandKeyOnChain = brandKeyOnChain;
+        this.brandOwnKeyOnChain = brandOwnKeyOnChain;
         this.partQueries = partQueries;
         this.unitRepository = unitRepository;
 
@@ -108,8 +108,9 @@ final class BlockProjector {
         if (rows.hasCopiedRecall()
                 || block.entries().stream()
                         .map(EntryPosition::statement)
-                        .anyMatch(one -> (one instanceof DeclarationStatement && !(one instanceof NoteStatement))
-                                || one instanceof LicenceStatement
+                        .anyMatch(one -> (one instanceof PartyMasterDataStatement
+                                        && !(one instanceof DocumentCommitmentStatement))
+                                || one instanceof CodeLicenceStatement
                                 || one instanceof RecallOrLiftStatement)) {
             cursor.rightsChanged();
         }
@@ -122,14 +123,14 @@ final class BlockProjector {
         // a list of dealers has thousands of these, and they only add a row
         boolean adds = line.statement() instanceof AdmitStatement
                 || line.statement() instanceof AuthoriseStatement
-                || line.statement() instanceof NoteStatement;
+                || line.statement() instanceof DocumentCommitmentStatement;
         boolean queries = !adds && (line.looseItems().isEmpty() || line.statement() instanceof CorrectStatement);
         List<String> cases = block.entries().subList(first, block.entries().size()).stream()
                 .limit(CASES_TOGETHER_MAX)
                 .map(EntryPosition::statement)
-                .takeWhile(one -> one instanceof PackStatement pack
+                .takeWhile(one -> one instanceof PackGoodsStatement pack
                         && pack.contents().units().isEmpty())
-                .map(one -> ((PackStatement) one).unit())
+                .map(one -> ((PackGoodsStatement) one).unit())
                 .toList();
         if (queries) {
             rows.flush();
@@ -144,9 +145,9 @@ final class BlockProjector {
     }
 
     private Optional<EntryCertifiedEvent> write(EntryPosition line) {
-        PackingList list = block.packingLists().get(line.leaf());
+        ShippedUnitSnapshot list = block.packingLists().get(line.leaf());
         if (list != null && line.statement() instanceof ShipStatement ship) {
-            new PackingListProjector(rows)
+            new ShippedUnitSnapshotProjector(rows)
                     .write(projectionRepository, list, ship.from().orElse(line.author()));
         }
         StatementProjector journal = new StatementProjector(projectionRepository, unitRepository, rows, slice, line);
@@ -157,7 +158,7 @@ final class BlockProjector {
     private void write(Statement statement, StatementProjector journal) {
         switch (statement) {
             case GovernanceStatement governed -> writeGoverned(governed, journal);
-            case DeclarationStatement declaration -> writeDeclaration(declaration, journal);
+            case PartyMasterDataStatement declaration -> writeDeclaration(declaration, journal);
             case MovementStatement movement ->
                 new MovementProjector(journal, new CorrectionProjector(readModelQueries, journal)).write(movement);
             case PackingStatement packing -> new PackingProjector(projectionRepository, journal, rows).write(packing);
@@ -165,7 +166,7 @@ final class BlockProjector {
                 new AssemblyProjector(projectionRepository, partQueries, readModelQueries, slice, journal)
                         .write(building);
             case CountedPartsStatement stock ->
-                new StockProjector(projectionRepository, partQueries, slice, journal).write(stock);
+                new UncodedStockProjector(projectionRepository, partQueries, slice, journal).write(stock);
             case OwnershipStatement ownership -> new OwnershipProjector(journal).write(ownership);
             case RecallOrLiftStatement recalling -> writeRecalling(recalling, journal);
             case EquivocationStatement evidence -> readFromTheChainOnly();
@@ -181,7 +182,7 @@ final class BlockProjector {
                     writeParty(party.party(), party.kind(), party.name(), author);
                 }
             }
-            case LicenceStatement licence -> {
+            case CodeLicenceStatement licence -> {
                 journal.seen().about(licence.licence());
                 journal.seen().addressedTo(licence.brand());
                 writeLicence(licence, author);
@@ -194,7 +195,7 @@ final class BlockProjector {
         }
     }
 
-    private void writeDeclaration(DeclarationStatement declaration, StatementProjector journal) {
+    private void writeDeclaration(PartyMasterDataStatement declaration, StatementProjector journal) {
         EntryPosition line = journal.line();
         VisibleEntryCollector seen = journal.seen();
         switch (declaration) {
@@ -211,7 +212,7 @@ final class BlockProjector {
                 seen.addressedTo(authorise.to());
                 writeAuthorisation(authorise, line.author());
             }
-            case RevokeStatement revoke -> writeRevocation(revoke, seen);
+            case RevokeAuthorisationStatement revoke -> writeRevocation(revoke, seen);
             case IssueCodesStatement issue -> {
                 seen.about(issue.batch());
                 seen.addressedTo(issue.brand());
@@ -221,14 +222,14 @@ final class BlockProjector {
                 seen.about(admit.party());
                 writeParty(admit.party(), "partner", Optional.empty(), line.author());
             }
-            case NoteStatement note -> readFromTheChainOnly();
+            case DocumentCommitmentStatement note -> readFromTheChainOnly();
             case KeyVetoStatement veto -> readFromTheChainOnly();
             case CountersignStatement countersign -> readFromTheChainOnly();
             case OwnKeyChangeStatement change -> {
                 seen.about(change.brand());
                 if (slice.own().contains(change.brand())) {
                     seen.concerned();
-                    brandKeyOnChain.apply(change, block.time());
+                    brandOwnKeyOnChain.apply(change, block.time());
                 }
             }
         }
@@ -238,7 +239,7 @@ final class BlockProjector {
         // keys, operators, validators, notes and evidence have no table in the read model
     }
 
-    private void writeRevocation(RevokeStatement revoke, VisibleEntryCollector seen) {
+    private void writeRevocation(RevokeAuthorisationStatement revoke, VisibleEntryCollector seen) {
         CertifiedAuthorisation known =
                 projectionRepository.findAuthorisation(revoke.auth()).orElse(null);
         if (known != null) {
@@ -284,7 +285,7 @@ final class BlockProjector {
         }
     }
 
-    private void writeLicence(LicenceStatement licence, String author) {
+    private void writeLicence(CodeLicenceStatement licence, String author) {
         if (!slice.own().contains(licence.brand()) && !slice.own().contains(author)) {
             return;
         }
@@ -318,7 +319,7 @@ final class BlockProjector {
                             given.auth(),
                             author,
                             given.to(),
-                            given.acts().stream().map(AuthorisedAct::written).toList(),
+                            given.acts().stream().map(AuthorisableAct::written).toList(),
                             given.products(),
                             given.regions(),
                             given.from(),
@@ -362,7 +363,7 @@ final class BlockProjector {
     static class Factory {
         private final BlockChanges.Factory blockRowsFactory;
         private final ProjectionRepository projectionRepository;
-        private final BrandKeyOnChain brandKeyOnChain;
+        private final BrandOwnKeyOnChain brandOwnKeyOnChain;
         private final PartQueries partQueries;
         private final UnitRepository unitRepository;
 
@@ -370,12 +371,12 @@ final class BlockProjector {
         Factory(
                 BlockChanges.Factory blockRowsFactory,
                 ProjectionRepository projectionRepository,
-                BrandKeyOnChain brandKeyOnChain,
+                BrandOwnKeyOnChain brandOwnKeyOnChain,
                 PartQueries partQueries,
                 UnitRepository unitRepository) {
             this.blockRowsFactory = blockRowsFactory;
             this.projectionRepository = projectionRepository;
-            this.brandKeyOnChain = brandKeyOnChain;
+            this.brandOwnKeyOnChain = brandOwnKeyOnChain;
             this.partQueries = partQueries;
             this.unitRepository = unitRepository;
         }
@@ -384,7 +385,7 @@ final class BlockProjector {
             return new BlockProjector(
                     blockRowsFactory,
                     projectionRepository,
-                    brandKeyOnChain,
+                    brandOwnKeyOnChain,
                     partQueries,
                     unitRepository,
                     readModelQueries,

@@ -1,8 +1,8 @@
 package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationActivity;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.UnfinishedWorkTracker;
 import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.app.sync.routing.BlockRouter;
 import com.jitrace.app.sync.routing.EntryRecipientRepository;
@@ -24,10 +24,10 @@ class BlockRoutingService {
 
     private final Databases databases;
     private final ParsedBlockCache parsedBlockCache;
-    private final OrganisationActivity activity;
+    private final UnfinishedWorkTracker unfinishedWorkTracker;
     private final ProjectionProgress progress;
     private final ProjectionBarrier barrier;
-    private final BatchOwnerRepository batchOwnerRepository;
+    private final CodeBatchIssuerRepository codeBatchIssuerRepository;
     private final EntryRecipientRepository entryRecipientRepository;
     private final BlockRouter.Factory blockRouterFactory;
     private final ReentrantLock routing = new ReentrantLock();
@@ -39,18 +39,18 @@ class BlockRoutingService {
     BlockRoutingService(
             Databases databases,
             ParsedBlockCache parsedBlockCache,
-            OrganisationActivity activity,
+            UnfinishedWorkTracker unfinishedWorkTracker,
             ProjectionProgress progress,
             ProjectionBarrier barrier,
-            BatchOwnerRepository batchOwnerRepository,
+            CodeBatchIssuerRepository codeBatchIssuerRepository,
             EntryRecipientRepository entryRecipientRepository,
             BlockRouter.Factory blockRouterFactory) {
         this.databases = databases;
         this.parsedBlockCache = parsedBlockCache;
-        this.activity = activity;
+        this.unfinishedWorkTracker = unfinishedWorkTracker;
         this.progress = progress;
         this.barrier = barrier;
-        this.batchOwnerRepository = batchOwnerRepository;
+        this.codeBatchIssuerRepository = codeBatchIssuerRepository;
         this.entryRecipientRepository = entryRecipientRepository;
         this.blockRouterFactory = blockRouterFactory;
     }
@@ -79,15 +79,15 @@ class BlockRoutingService {
 
     /** Another web node may have routed these blocks already. */
     private Routed routeSome(long head) {
-        ControlProjectionCursor cursor = batchOwnerRepository.lockCursor();
+        ControlProjectionCursor cursor = codeBatchIssuerRepository.lockCursor();
         long from = announced.orElse(cursor.routedHeight());
         boolean routedElsewhere = from < cursor.routedHeight();
         Set<String> receivers = new HashSet<>();
-        ProjectionBlockLimit limit = new ProjectionBlockLimit();
+        BlocksPerTransactionLimit limit = new BlocksPerTransactionLimit();
         while (cursor.routedHeight() < head && !limit.isReached()) {
             BlockEntrySlice block = parsedBlockCache.at(cursor.routedHeight() + 1);
             if (block.height() > cursor.height()) {
-                batchOwnerRepository.apply(block);
+                codeBatchIssuerRepository.apply(block);
                 cursor.moveTo(block.height());
             }
             receivers.addAll(blockRouterFactory.create(block).route());
@@ -97,7 +97,7 @@ class BlockRoutingService {
         long reached = Math.min(head, cursor.routedHeight());
         Map<OrganisationId, EntryRecipientRepository.Share> concerned = entryRecipientRepository.organisations(
                 from, reached, party -> routedElsewhere || receivers.contains(party));
-        activity.noteUse(concerned.keySet());
+        unfinishedWorkTracker.noteUse(concerned.keySet());
         return new Routed(reached, concerned);
     }
 }

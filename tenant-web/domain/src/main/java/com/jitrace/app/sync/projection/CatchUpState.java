@@ -1,7 +1,7 @@
 package com.jitrace.app.sync.projection;
 
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.NetworkState;
+import com.jitrace.chain.gateway.ChainNetworkStatus;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -28,8 +28,8 @@ public class CatchUpState {
     private volatile boolean done;
 
     @Inject
-    CatchUpState(ChainGateway chain, BatchOwnerRepository batchOwnerRepository) {
-        this(chain, batchOwnerRepository::height, PATIENCE);
+    CatchUpState(ChainGateway chain, CodeBatchIssuerRepository codeBatchIssuerRepository) {
+        this(chain, codeBatchIssuerRepository::height, PATIENCE);
     }
 
     /** @param seen the height of the last block that the databases hold */
@@ -72,7 +72,7 @@ public class CatchUpState {
         if (reached()) {
             return Optional.empty();
         }
-        NetworkState network = chain.network();
+        ChainNetworkStatus network = chain.network();
         if (somebodyIsAhead(network)) {
             return Optional.of(progress(network.height()));
         }
@@ -90,7 +90,7 @@ public class CatchUpState {
     }
 
     /** To a node that is far behind, validators who came later look like followers. */
-    private static boolean somebodyIsAhead(NetworkState network) {
+    private static boolean somebodyIsAhead(ChainNetworkStatus network) {
         return network.validators().stream()
                         .anyMatch(one -> one.heard() && one.height().orElse(0L) > network.height())
                 || network.followers().stream().anyMatch(one -> one.height() > network.height());

@@ -3,7 +3,7 @@ package com.jitrace.app.sync.projection;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.StartRefusedException;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.NetworkState;
+import com.jitrace.chain.gateway.ChainNetworkStatus;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
@@ -12,13 +12,13 @@ import jakarta.inject.Inject;
 public class ChainIdentityGuard {
     private final ChainGateway chain;
     private final Databases databases;
-    private final BatchOwnerRepository batchOwnerRepository;
+    private final CodeBatchIssuerRepository codeBatchIssuerRepository;
 
     @Inject
-    ChainIdentityGuard(ChainGateway chain, Databases databases, BatchOwnerRepository batchOwnerRepository) {
+    ChainIdentityGuard(ChainGateway chain, Databases databases, CodeBatchIssuerRepository codeBatchIssuerRepository) {
         this.chain = chain;
         this.databases = databases;
-        this.batchOwnerRepository = batchOwnerRepository;
+        this.codeBatchIssuerRepository = codeBatchIssuerRepository;
     }
 
     /**
@@ -27,10 +27,10 @@ public class ChainIdentityGuard {
      */
     public void check() {
         String here = chain.genesis().chainId();
-        NetworkState network = chain.network();
+        ChainNetworkStatus network = chain.network();
         boolean alone = network.validating() && network.validators().size() == 1;
         databases.inControlTransaction(() -> {
-            ControlProjectionCursor cursor = batchOwnerRepository.lockCursor();
+            ControlProjectionCursor cursor = codeBatchIssuerRepository.lockCursor();
             String known = cursor.chainId().orElse(here);
             if (!known.equals(here)) {
                 throw new StartRefusedException(

@@ -1,11 +1,11 @@
 package com.jitrace.app.sync.projection;
 
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.UnitEvent;
+import com.jitrace.app.sync.readmodel.UnitHistoryStep;
 import com.jitrace.chain.entry.CorrectStatement;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,11 +27,13 @@ final class CorrectionProjector {
     }
 
     void items(CorrectStatement correct, StatementProjector.Step step, String ref, ItemStateRun.Span span) {
-        List<ItemEvent> corrected = readModelQueries.stepsOf(correct.entry().toString()).stream()
+        List<ItemJourneyStep> corrected = readModelQueries
+                .stepsOf(correct.entry().toString())
+                .stream()
                 .filter(event -> event.viaUnit().isEmpty() && event.ref().equals(ref))
                 .toList();
         List<ItemStateRun.Span> rest = new ArrayList<>(List.of(span));
-        for (ItemEvent event : corrected) {
+        for (ItemJourneyStep event : corrected) {
             for (ItemStateRun.Span untouched : untouchedSince(event, span)) {
                 journal.items(step, "", ref, List.of(untouched), state -> state.asBefore(event.prior()));
                 rest = without(rest, untouched);
@@ -41,13 +43,13 @@ final class CorrectionProjector {
     }
 
     void unit(CorrectStatement correct, StatementProjector.Step step, PackedUnit unit) {
-        Optional<UnitEvent> corrected = journal.units().journey(unit.id()).stream()
+        Optional<UnitHistoryStep> corrected = journal.units().journey(unit.id()).stream()
                 .filter(event -> event.entry().equals(correct.entry().toString()))
                 .filter(event -> unit.lastLeaf() == event.leafIndex())
                 .findFirst();
         journal.unit(step, unit);
         corrected.ifPresent(event -> unit.heldAs(event.prior()));
-        List<ItemEvent> steps = corrected.isEmpty()
+        List<ItemJourneyStep> steps = corrected.isEmpty()
                 ? List.of()
                 : readModelQueries.stepsOf(correct.entry().toString());
         journal.contents(unit.id()).forEach(row -> {
@@ -60,9 +62,9 @@ final class CorrectionProjector {
 
     /** Restores only status and custody of the items in a unit: the corrected entry moved the unit and did not name its items. */
     private void restore(
-            StatementProjector.Step step, PackedUnit unit, String ref, ItemStateRun run, List<ItemEvent> steps) {
+            StatementProjector.Step step, PackedUnit unit, String ref, ItemStateRun run, List<ItemJourneyStep> steps) {
         List<ItemStateRun.Span> rest = new ArrayList<>(List.of(run.span()));
-        for (ItemEvent event : steps) {
+        for (ItemJourneyStep event : steps) {
             Optional<ItemStateRun.Span> both = event.ref().equals(ref)
                     ? run.span().and(new ItemStateRun.Span(event.first(), event.last()))
                     : Optional.empty();
@@ -80,7 +82,7 @@ final class CorrectionProjector {
         rest.forEach(other -> journal.items(step, unit.id(), ref, List.of(other), (ItemState state) -> state));
     }
 
-    private List<ItemStateRun.Span> untouchedSince(ItemEvent event, ItemStateRun.Span span) {
+    private List<ItemStateRun.Span> untouchedSince(ItemJourneyStep event, ItemStateRun.Span span) {
         List<ItemStateRun.Span> left = span.and(new ItemStateRun.Span(event.first(), event.last())).stream()
                 .toList();
         for (ItemStateRun.Span touched :

@@ -1,6 +1,6 @@
 package com.jitrace.app.sync.projection;
 
-import com.jitrace.app.sync.readmodel.BatchQueries;
+import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -27,15 +27,15 @@ final class GoodsSumProjector {
 
     private final ProjectionRepository projectionRepository;
     private final ShipmentRepository shipmentRepository;
-    private final BatchQueries batchQueries;
+    private final BatchLotAndProductQueries batchLotAndProductQueries;
 
     GoodsSumProjector(
             ProjectionRepository projectionRepository,
             ShipmentRepository shipmentRepository,
-            BatchQueries batchQueries) {
+            BatchLotAndProductQueries batchLotAndProductQueries) {
         this.projectionRepository = projectionRepository;
         this.shipmentRepository = shipmentRepository;
-        this.batchQueries = batchQueries;
+        this.batchLotAndProductQueries = batchLotAndProductQueries;
     }
 
     /** @param at when it happened, milliseconds since 1970, UTC */
@@ -60,7 +60,7 @@ final class GoodsSumProjector {
     /** Call it after the session was flushed. */
     void write(long blockTime) {
         flows.keySet().removeIf(group -> group.status().isEmpty());
-        Map<String, String> products = batchQueries.productsByRef(
+        Map<String, String> products = batchLotAndProductQueries.productsByRef(
                 flows.keySet().stream().map(GoodsSumKey::ref).collect(Collectors.toSet()));
         writeHoldings(products, blockTime);
         writeSales(products);

@@ -6,14 +6,14 @@ import com.jitrace.app.sync.routing.EntryPosition;
 import com.jitrace.chain.entry.DisputeStatement;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventPlace;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.ObserveStatement;
 import com.jitrace.chain.entry.OwnerClaimStatement;
+import com.jitrace.chain.entry.OwnerKeyRecoveryNoticeStatement;
 import com.jitrace.chain.entry.OwnerRecoveryStatement;
 import com.jitrace.chain.entry.OwnerSignedStatement;
 import com.jitrace.chain.entry.OwnerTransferStatement;
 import com.jitrace.chain.entry.OwnershipStatement;
-import com.jitrace.chain.entry.RecoveryNoticeStatement;
 import java.util.List;
 
 /** Writes entries about an item's owner. A claim counts as a sale if no shop recorded one, until it is voided. */
@@ -25,7 +25,7 @@ final class OwnershipProjector {
     }
 
     void write(OwnershipStatement ownership) {
-        ItemName item = ownership.item();
+        ItemReference item = ownership.item();
         journal.items(
                 new StatementProjector.Step(ownership.type(), "", "", "", key(ownership), EventDetails.none()),
                 "",
@@ -38,7 +38,7 @@ final class OwnershipProjector {
         return switch (ownership) {
             case OwnerClaimStatement claim -> claim.k();
             case OwnerTransferStatement transfer -> transfer.k();
-            case RecoveryNoticeStatement notice -> notice.k();
+            case OwnerKeyRecoveryNoticeStatement notice -> notice.k();
             case OwnerRecoveryStatement recovery -> recovery.k();
             case OwnerSignedStatement word -> "";
             case DisputeStatement step -> "";

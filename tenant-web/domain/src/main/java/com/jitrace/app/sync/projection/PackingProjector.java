@@ -5,7 +5,7 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackGoodsStatement;
 import com.jitrace.chain.entry.PackingStatement;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ final class PackingProjector {
         journal.unit(step, unit);
         projectionRepository.insertUnit(unit);
         ItemState.Custody held = journal.units().around(unit.id()).getLast().custody();
-        boolean in = packing instanceof PackStatement;
+        boolean in = packing instanceof PackGoodsStatement;
         UnaryOperator<ItemState> after = state -> state.withStatus(ItemState.RELEASED)
                 .withCustody(new ItemState.Custody(held.custodian(), held.addressee(), state.place()))
                 .withUnit(in ? unit.id() : "");
@@ -46,7 +46,7 @@ final class PackingProjector {
     }
 
     private void writeUnits(PackingStatement packing, StatementProjector.Step step, ItemState.Custody held) {
-        boolean in = packing instanceof PackStatement;
+        boolean in = packing instanceof PackGoodsStatement;
         List<String> ids = packing.contents().units();
         Map<String, List<ItemRun>> contents = journal.units().contentsOfEach(ids);
         Map<String, PackedUnit> units =

@@ -7,17 +7,17 @@ import com.jitrace.app.sync.readmodel.CertifiedLicence;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.CertifiedParty;
 import com.jitrace.app.sync.readmodel.CertifiedProduct;
-import com.jitrace.app.sync.readmodel.CountedStock;
+import com.jitrace.app.sync.readmodel.CertifiedRecall;
+import com.jitrace.app.sync.readmodel.CountedPartsMovement;
 import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.sync.readmodel.ItemQueries;
 import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
-import com.jitrace.app.sync.readmodel.RecallFlag;
-import com.jitrace.app.sync.readmodel.StockEvent;
-import com.jitrace.app.sync.readmodel.UnitEvent;
-import com.jitrace.app.sync.routing.PackingList;
+import com.jitrace.app.sync.readmodel.UncodedPartStock;
+import com.jitrace.app.sync.readmodel.UnitHistoryStep;
+import com.jitrace.app.sync.routing.ShippedUnitSnapshot;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.IndexRanges;
 import jakarta.enterprise.context.Dependent;
@@ -70,7 +70,7 @@ public class ProjectionRepository {
         return session.doReturningWork(connection -> digest(connection, runRepository));
     }
 
-    void insert(RecallFlag recallFlag) {
+    void insert(CertifiedRecall recallFlag) {
         session.persist(recallFlag);
     }
 
@@ -140,7 +140,7 @@ public class ProjectionRepository {
         session.persist(partUse);
     }
 
-    void insert(UnitEvent unitEvent) {
+    void insert(UnitHistoryStep unitEvent) {
         session.persist(unitEvent);
     }
 
@@ -155,7 +155,7 @@ public class ProjectionRepository {
                 "");
     }
 
-    void insertUnitEvents(List<PackingList.Step> steps) {
+    void insertUnitEvents(List<ShippedUnitSnapshot.Step> steps) {
         Sql.insert(
                 session,
                 "INSERT INTO rm_unit_event (leaf_index, unit, act, author, to_party, entry, block_time, prior_custodian, prior_addressee, prior_place)",
@@ -198,7 +198,7 @@ public class ProjectionRepository {
                 .execute(session);
     }
 
-    void insert(StockEvent stockEvent) {
+    void insert(CountedPartsMovement stockEvent) {
         session.persist(stockEvent);
     }
 
@@ -206,11 +206,11 @@ public class ProjectionRepository {
         return Optional.ofNullable(session.find(CertifiedBatch.class, id));
     }
 
-    void insert(CountedStock countedStock) {
+    void insert(UncodedPartStock countedStock) {
         session.persist(countedStock);
     }
 
-    void delete(CountedStock countedStock) {
+    void delete(UncodedPartStock countedStock) {
         session.remove(countedStock);
     }
 

@@ -19,7 +19,7 @@ public class ProjectionWaiter {
     private final ChainGateway chain;
     private final BooleanSupplier isOnlyValidator;
     private final Databases databases;
-    private final BatchOwnerRepository batchOwnerRepository;
+    private final CodeBatchIssuerRepository codeBatchIssuerRepository;
 
     @Inject
     ProjectionWaiter(
@@ -27,8 +27,8 @@ public class ProjectionWaiter {
             ChainGateway chain,
             PublicChainFacts facts,
             Databases databases,
-            BatchOwnerRepository batchOwnerRepository) {
-        this(barrier, chain, facts::isOnlyValidator, databases, batchOwnerRepository);
+            CodeBatchIssuerRepository codeBatchIssuerRepository) {
+        this(barrier, chain, facts::isOnlyValidator, databases, codeBatchIssuerRepository);
     }
 
     ProjectionWaiter(
@@ -36,12 +36,12 @@ public class ProjectionWaiter {
             ChainGateway chain,
             BooleanSupplier isOnlyValidator,
             Databases databases,
-            BatchOwnerRepository batchOwnerRepository) {
+            CodeBatchIssuerRepository codeBatchIssuerRepository) {
         this.barrier = barrier;
         this.chain = chain;
         this.isOnlyValidator = isOnlyValidator;
         this.databases = databases;
-        this.batchOwnerRepository = batchOwnerRepository;
+        this.codeBatchIssuerRepository = codeBatchIssuerRepository;
     }
 
     /** Returns when the read model has all that is final for anybody now, or after {@link #WAIT_MAX}. Call it outside transactions. */
@@ -61,6 +61,7 @@ public class ProjectionWaiter {
         long head = chain.head().height();
         return isOnlyValidator.getAsBoolean() && barrier.awaitRouting(head, ROUTING_WAIT_MAX)
                 ? head
-                : databases.readOnlyControl(() -> batchOwnerRepository.cursor().routedHeight());
+                : databases.readOnlyControl(
+                        () -> codeBatchIssuerRepository.cursor().routedHeight());
     }
 }

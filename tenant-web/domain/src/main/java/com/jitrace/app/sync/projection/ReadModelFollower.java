@@ -94,10 +94,10 @@ class ReadModelFollower {
 
         EntryRecipientRepository.Parties parties = entryRecipientRepository.parties(organisation);
         List<BlockEntrySlice> parts = new ArrayList<>();
-        ProjectionBlockLimit limit = new ProjectionBlockLimit();
+        BlocksPerTransactionLimit limit = new BlocksPerTransactionLimit();
         // another node may have routed blocks that this one does not have yet
         for (Map.Entry<Long, BitSet> block : entryRecipientRepository
-                .after(parties, after, ProjectionBlockLimit.BLOCKS_MAX)
+                .after(parties, after, BlocksPerTransactionLimit.BLOCKS_MAX)
                 .headMap(parsedBlockCache.head().height(), true)
                 .entrySet()) {
             parts.add(entryRecipientRepository.part(parsedBlockCache.at(block.getKey()), block.getValue(), parties));

@@ -41,7 +41,7 @@ class ReadModelRebuildTask implements ScheduledTask {
 
     private final DatabaseUpgrader databaseUpgrader;
     private final PartnershipRepository partnershipRepository;
-    private final BatchOwnerRepository batchOwnerRepository;
+    private final CodeBatchIssuerRepository codeBatchIssuerRepository;
     private final BlockProjector.Factory blockWriterFactory;
     private final ProjectionRepository projectionRepository;
     private final ReadModelRebuildRepository readModelRebuildRepository;
@@ -55,7 +55,7 @@ class ReadModelRebuildTask implements ScheduledTask {
             ReadModelQueries readModelQueries,
             DatabaseUpgrader databaseUpgrader,
             PartnershipRepository partnershipRepository,
-            BatchOwnerRepository batchOwnerRepository,
+            CodeBatchIssuerRepository codeBatchIssuerRepository,
             BlockProjector.Factory blockWriterFactory,
             ProjectionRepository projectionRepository,
             ReadModelRebuildRepository readModelRebuildRepository,
@@ -67,7 +67,7 @@ class ReadModelRebuildTask implements ScheduledTask {
 
         this.databaseUpgrader = databaseUpgrader;
         this.partnershipRepository = partnershipRepository;
-        this.batchOwnerRepository = batchOwnerRepository;
+        this.codeBatchIssuerRepository = codeBatchIssuerRepository;
         this.blockWriterFactory = blockWriterFactory;
         this.projectionRepository = projectionRepository;
         this.readModelRebuildRepository = readModelRebuildRepository;
@@ -151,7 +151,7 @@ class ReadModelRebuildTask implements ScheduledTask {
             return spare.swap() ? Swap.DONE : Swap.IN_USE;
         }
         return databases.bookkeeping(() -> {
-            batchOwnerRepository.lockCursor();
+            codeBatchIssuerRepository.lockCursor();
 
             if (entryRecipientRepository.lastHeight(entryRecipientRepository.parties(organisation)) > height) {
                 return Swap.BEHIND;

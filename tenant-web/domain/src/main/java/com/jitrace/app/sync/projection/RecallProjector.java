@@ -1,8 +1,8 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.IndexRanges;
@@ -29,8 +29,8 @@ final class RecallProjector {
 
     void write(RecallStatement recall) {
         touch(recall.scope(), "recall");
-        for (RecallFlag.Target target : targets(recall.scope())) {
-            projectionRepository.insert(new RecallFlag(
+        for (CertifiedRecall.Target target : targets(recall.scope())) {
+            projectionRepository.insert(new CertifiedRecall(
                     journal.nextFlag(),
                     target,
                     recall.reason().orElse(""),
@@ -43,9 +43,9 @@ final class RecallProjector {
     void write(LiftRecallStatement lift) {
         touch(lift.scope(), "lift");
         projectionRepository.flush();
-        List<RecallFlag.Target> targets = targets(lift.scope());
-        for (RecallFlag flag : readModelQueries.recallsInForce()) {
-            for (RecallFlag.Target target : targets) {
+        List<CertifiedRecall.Target> targets = targets(lift.scope());
+        for (CertifiedRecall flag : readModelQueries.recallsInForce()) {
+            for (CertifiedRecall.Target target : targets) {
                 if (!flag.lifted() && overlap(flag.target(), target)) {
                     flag.lift(journal.line().time(), journal.line().leaf());
                     remainders(flag.target(), targets)
@@ -64,40 +64,41 @@ final class RecallProjector {
         }
     }
 
-    private static boolean overlap(RecallFlag.Target one, RecallFlag.Target other) {
+    private static boolean overlap(CertifiedRecall.Target one, CertifiedRecall.Target other) {
         return one.scope().equals(other.scope())
                 && one.target().equals(other.target())
                 && one.first() <= other.last()
                 && other.first() <= one.last();
     }
 
-    private static List<RecallFlag.Target> remainders(RecallFlag.Target recalled, List<RecallFlag.Target> lifted) {
+    private static List<CertifiedRecall.Target> remainders(
+            CertifiedRecall.Target recalled, List<CertifiedRecall.Target> lifted) {
         List<ItemStateRun.Span> left = List.of(new ItemStateRun.Span(recalled.first(), recalled.last()));
-        for (RecallFlag.Target gone : lifted) {
+        for (CertifiedRecall.Target gone : lifted) {
             if (overlap(recalled, gone)) {
                 ItemStateRun.Span span = new ItemStateRun.Span(gone.first(), gone.last());
                 left = left.stream().flatMap(s -> s.without(span).stream()).toList();
             }
         }
         return left.stream()
-                .map(s -> new RecallFlag.Target(recalled.scope(), recalled.target(), s.first(), s.last()))
+                .map(s -> new CertifiedRecall.Target(recalled.scope(), recalled.target(), s.first(), s.last()))
                 .toList();
     }
 
-    private static List<RecallFlag.Target> targets(RecallScope scope) {
+    private static List<CertifiedRecall.Target> targets(RecallScope scope) {
         if (scope instanceof RecallScope.OfProduct product) {
-            return List.of(RecallFlag.Target.whole("product", product.product()));
+            return List.of(CertifiedRecall.Target.whole("product", product.product()));
         } else if (scope instanceof RecallScope.OfLot lot) {
-            return List.of(RecallFlag.Target.whole("lot", lot.lot()));
+            return List.of(CertifiedRecall.Target.whole("lot", lot.lot()));
         } else if (scope instanceof RecallScope.OfBatch batch) {
-            return List.of(RecallFlag.Target.whole("batch", batch.batch()));
+            return List.of(CertifiedRecall.Target.whole("batch", batch.batch()));
         } else if (scope instanceof RecallScope.OfUnit unit) {
-            return List.of(RecallFlag.Target.whole("unit", unit.unit()));
+            return List.of(CertifiedRecall.Target.whole("unit", unit.unit()));
         }
-        List<RecallFlag.Target> targets = new ArrayList<>();
+        List<CertifiedRecall.Target> targets = new ArrayList<>();
         for (BatchItems items : ((RecallScope.OfItems) scope).items()) {
             for (IndexRanges.Range range : items.ranges().ranges()) {
-                targets.add(new RecallFlag.Target("items", items.batch(), range.first(), range.last()));
+                targets.add(new CertifiedRecall.Target("items", items.batch(), range.first(), range.last()));
             }
         }
         return targets;

@@ -1,12 +1,12 @@
 package com.jitrace.app.sync.projection;
 
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.CertifiedRecall;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
-import com.jitrace.app.sync.readmodel.RecallFlag;
-import com.jitrace.app.sync.readmodel.UnitEvent;
+import com.jitrace.app.sync.readmodel.UnitHistoryStep;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.app.sync.routing.EntryPosition;
 import com.jitrace.chain.entry.BatchItems;
@@ -98,7 +98,7 @@ final class StatementProjector {
                     copyRecallFromUnit(ref, run);
                 }
                 if (all || slice.holds(run.state())) {
-                    ItemEvent event = event(step, via, ref, run);
+                    ItemJourneyStep event = event(step, via, ref, run);
                     rows.add(event);
                     seen.items(ref, run);
                     rows.sums().changed(ref, run, next, event.happenedAt());
@@ -138,15 +138,15 @@ final class StatementProjector {
         return contents;
     }
 
-    private ItemEvent event(Step step, String via, String ref, ItemStateRun run) {
+    private ItemJourneyStep event(Step step, String via, String ref, ItemStateRun run) {
         Optional<EventPlace> place = step.details().place();
-        ItemEvent.Circumstances circumstances = new ItemEvent.Circumstances(
+        ItemJourneyStep.Circumstances circumstances = new ItemJourneyStep.Circumstances(
                 step.details().at().orElse(0L),
                 place.map(EventPlace::country).orElse(""),
                 place.map(EventPlace::region).orElse(""),
                 place.flatMap(EventPlace::open).orElse(""));
-        ItemEvent.Id id = new ItemEvent.Id(line.leaf(), part++);
-        return new ItemEvent(id, ref, run.first(), run.last(), step.act(), line.author(), step.to())
+        ItemJourneyStep.Id id = new ItemJourneyStep.Id(line.leaf(), part++);
+        return new ItemJourneyStep(id, ref, run.first(), run.last(), step.act(), line.author(), step.to())
                 .of(line.entry(), step.packing(), via)
                 .naming(step.ownerKey())
                 .inPlaceOf(step.from())
@@ -158,20 +158,20 @@ final class StatementProjector {
     /** Items taken out of a recalled unit stay recalled. */
     private void copyRecallFromUnit(String ref, ItemStateRun run) {
         rows.recallOf(run.state().unit()).ifPresent(flag -> {
-            RecallFlag.Target items = new RecallFlag.Target("items", ref, run.first(), run.last());
+            CertifiedRecall.Target items = new CertifiedRecall.Target("items", ref, run.first(), run.last());
             rows.addCopy(flag.about(nextFlag(), items));
         });
     }
 
-    RecallFlag.Id nextFlag() {
-        return new RecallFlag.Id(line.leaf(), flags++);
+    CertifiedRecall.Id nextFlag() {
+        return new CertifiedRecall.Id(line.leaf(), flags++);
     }
 
     /** Adds a step to a unit's history; call it before the unit is changed, because the step stores the state before the entry. */
     void unit(Step step, PackedUnit unit) {
-        projectionRepository.insert(
-                new UnitEvent(new UnitEvent.Id(line.leaf(), unit.id()), step.act(), line.author(), step.to(), unit)
-                        .of(line.entry(), line.time()));
+        projectionRepository.insert(new UnitHistoryStep(
+                        new UnitHistoryStep.Id(line.leaf(), unit.id()), step.act(), line.author(), step.to(), unit)
+                .of(line.entry(), line.time()));
         unit.touched(line.leaf());
         seen.about(unit.id());
     }

@@ -31,8 +31,9 @@ public class EntryContentQueries {
                 .number(session));
     }
 
-    public List<StockEvent> stockEvents(long leaf) {
-        return session.createQuery("from StockEvent e where e.id.leafIndex = :leaf", StockEvent.class)
+    public List<CountedPartsMovement> stockEvents(long leaf) {
+        return session.createQuery(
+                        "from CountedPartsMovement e where e.id.leafIndex = :leaf", CountedPartsMovement.class)
                 .setParameter("leaf", leaf)
                 .list();
     }

@@ -74,7 +74,7 @@ public class EntryFeedQueries {
      * @param batches a subquery for refs
      */
     public List<Movement> movementsAfter(
-            ItemEvent.Id last, List<String> acts, Collection<String> parties, Sql batches, int rowsMax) {
+            ItemJourneyStep.Id last, List<String> acts, Collection<String> parties, Sql batches, int rowsMax) {
         return Sql.of("""
                 SELECT leaf_index, part, ref, first_index, last_index, act, author, to_party, region,
                   IF(captured_at > 0, captured_at, block_time) AS happened_at

@@ -42,7 +42,7 @@ public class ItemEventRepository {
         this.bulkInsertRepository = bulkInsertRepository;
     }
 
-    public void insert(List<ItemEvent> events) {
+    public void insert(List<ItemJourneyStep> events) {
         BulkInsertRows rows = new BulkInsertRows();
         events.forEach(event ->
                 rows.add(commonValues(event), List.of(event.part(), event.first(), event.last(), level(event))));
@@ -53,12 +53,12 @@ public class ItemEventRepository {
     }
 
     /** The steps of one item, oldest first. Each level of length is one range of the index, so the steps of other items are hardly read. */
-    List<ItemEvent> of(String ref, int index, int rowsMax) {
+    List<ItemJourneyStep> of(String ref, int index, int rowsMax) {
         return overlapping(ref, new ItemStateRun.Span(index, index), 0, rowsMax);
     }
 
     /** The long steps that concern any of these items, oldest first. */
-    public List<ItemEvent> longSteps(String ref, ItemStateRun.Span items, int rowsMax) {
+    public List<ItemJourneyStep> longSteps(String ref, ItemStateRun.Span items, int rowsMax) {
         return overlapping(ref, items, LONG_LEVEL_MIN, rowsMax);
     }
 
@@ -82,7 +82,7 @@ public class ItemEventRepository {
                 .list(session, MovedItems.class);
     }
 
-    private List<ItemEvent> overlapping(String ref, ItemStateRun.Span items, int levelMin, int rowsMax) {
+    private List<ItemJourneyStep> overlapping(String ref, ItemStateRun.Span items, int levelMin, int rowsMax) {
         List<Sql> levels = IntStream.rangeClosed(levelMin, LEVEL_MAX)
                 .mapToObj(level -> Sql.of(
                         "span_level = ? AND first_index BETWEEN ? AND ?",
@@ -101,7 +101,7 @@ public class ItemEventRepository {
     }
 
     /** The steps up to a log index that may concern these ascending spans, oldest first. */
-    public List<ItemEvent> near(String ref, List<ItemStateRun.Span> spans, long leafMax) {
+    public List<ItemJourneyStep> near(String ref, List<ItemStateRun.Span> spans, long leafMax) {
         List<Sql> ranges = new ArrayList<>();
         for (int level = 0; level <= LEVEL_MAX; level++) {
             int reach = (1 << (BITS_PER_LEVEL * level)) - 1;
@@ -129,7 +129,7 @@ public class ItemEventRepository {
     }
 
     /** The next steps of all items, in the order of the log. */
-    public List<ItemEvent> after(ItemEvent.Id last, int rowsMax) {
+    public List<ItemJourneyStep> after(ItemJourneyStep.Id last, int rowsMax) {
         return Sql.of(
                         "SELECT " + COLUMNS
                                 + " FROM rm_event WHERE leaf_index > ? OR leaf_index = ? AND part > ? ORDER BY leaf_index, part LIMIT ?",
@@ -141,7 +141,7 @@ public class ItemEventRepository {
     }
 
     /** The newest steps of all items, newest first. */
-    public List<ItemEvent> newest(int rowsMax) {
+    public List<ItemJourneyStep> newest(int rowsMax) {
         return Sql.of("SELECT " + COLUMNS + " FROM rm_event ORDER BY leaf_index DESC, part DESC LIMIT ?", rowsMax)
                 .list(session, ItemEventRepository::read);
     }
@@ -152,26 +152,26 @@ public class ItemEventRepository {
     }
 
     /** A position before the first step whose block is not older than this time. The times of blocks rise with the log, so it is found by halving. */
-    public ItemEvent.Id before(long blockTime) {
+    public ItemJourneyStep.Id before(long blockTime) {
         long low = 0;
         long high = lastLeaf() + 1;
         while (low < high) {
             long middle = (low + high) / 2;
-            if (after(new ItemEvent.Id(middle, -1), 1).stream().anyMatch(next -> next.blockTime() < blockTime)) {
+            if (after(new ItemJourneyStep.Id(middle, -1), 1).stream().anyMatch(next -> next.blockTime() < blockTime)) {
                 low = middle + 1;
             } else {
                 high = middle;
             }
         }
-        return new ItemEvent.Id(low, -1);
+        return new ItemJourneyStep.Id(low, -1);
     }
 
     /** The number of hex digits of the distance from its first item to its last. */
-    private static int level(ItemEvent event) {
+    private static int level(ItemJourneyStep event) {
         return Math.ceilDiv(Integer.SIZE - Integer.numberOfLeadingZeros(event.last() - event.first()), BITS_PER_LEVEL);
     }
 
-    private static List<Object> commonValues(ItemEvent event) {
+    private static List<Object> commonValues(ItemJourneyStep event) {
         ItemState prior = event.prior();
         return List.of(
                 event.leafIndex(),
@@ -200,11 +200,11 @@ public class ItemEventRepository {
                 event.doc());
     }
 
-    private static ItemEvent read(ResultSet row) throws SQLException {
-        ItemEvent.Id id = new ItemEvent.Id(row.getLong("leaf_index"), row.getInt("part"));
+    private static ItemJourneyStep read(ResultSet row) throws SQLException {
+        ItemJourneyStep.Id id = new ItemJourneyStep.Id(row.getLong("leaf_index"), row.getInt("part"));
         ItemState.Custody custody = new ItemState.Custody(
                 row.getString("prior_custodian"), row.getString("prior_addressee"), row.getString("prior_place"));
-        return new ItemEvent(
+        return new ItemJourneyStep(
                         id,
                         row.getString("ref"),
                         row.getInt("first_index"),
@@ -223,7 +223,7 @@ public class ItemEventRepository {
                         row.getString("prior_unit"),
                         row.getString("prior_lot")))
                 .at(
-                        new ItemEvent.Circumstances(
+                        new ItemJourneyStep.Circumstances(
                                 row.getLong("captured_at"),
                                 row.getString("country"),
                                 row.getString("region"),

@@ -22,7 +22,7 @@ public class ItemHistoryQueries {
                 IF(e.act = 'correct', -1, 1) * (e.last_index - e.first_index + 1) AS items
               FROM rm_event e JOIN rm_batch b ON b.ref = e.ref
               WHERE e.leaf_index >= ? AND e.block_time < ? AND e.act IN ('release', 'ship', 'receive', 'sell', 'correct')) moved
-            WHERE kind IN ('release', 'sell', 'back') OR kind IS NOT NULL AND receiver NOT IN (holder, brand) GROUP BY 1, 2, 3, 4, 5""".replace("SELLER", ForeignReturnQueries.SELLER);
+            WHERE kind IN ('release', 'sell', 'back') OR kind IS NOT NULL AND receiver NOT IN (holder, brand) GROUP BY 1, 2, 3, 4, 5""".replace("SELLER", ReturnByNonSellerQueries.SELLER);
 
     /**
      * @param at when it was captured, or else recorded; milliseconds since 1970
@@ -115,7 +115,7 @@ public class ItemHistoryQueries {
                 .list(session, row -> row.getLong("leaf_index"));
     }
 
-    long lastCorrection(ItemEvent step) {
+    long lastCorrection(ItemJourneyStep step) {
         return Sql.of(
                         "SELECT COALESCE(MAX(leaf_index), 0) FROM rm_event FORCE INDEX (rm_event_act) WHERE ref = ? AND act = 'correct' AND first_index <= ? AND last_index >= ? AND author = ?",
                         step.ref(),

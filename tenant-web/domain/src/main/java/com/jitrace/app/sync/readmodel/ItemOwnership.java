@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * @param recovery the new key that the brand has announced
  */
 public record ItemOwnership(
-        String key, ItemEvent since, boolean stolen, Optional<NewOwnerKey> recovery, Registration registration) {
+        String key, ItemJourneyStep since, boolean stolen, Optional<NewOwnerKey> recovery, Registration registration) {
     /** The acts that an owner signs. */
     public static final Set<String> ACTS =
             Set.of("claim", "transfer", "stolen", "found", "withdraw", "veto", "recover", "renounce");
@@ -45,9 +45,9 @@ public record ItemOwnership(
     }
 
     /** @param journey of one item, oldest event first */
-    public static Optional<ItemOwnership> of(List<ItemEvent> journey) {
+    public static Optional<ItemOwnership> of(List<ItemJourneyStep> journey) {
         Optional<ItemOwnership> owner = Optional.empty();
-        for (ItemEvent event : journey) {
+        for (ItemJourneyStep event : journey) {
             owner = switch (event.act()) {
                 case "claim" ->
                     Optional.of(new ItemOwnership(
@@ -64,7 +64,7 @@ public record ItemOwnership(
     }
 
     /** The keys that have transferred the item or given it up. */
-    public static List<String> handedOnBy(List<ItemEvent> journey) {
+    public static List<String> handedOnBy(List<ItemJourneyStep> journey) {
         return IntStream.range(0, journey.size())
                 .filter(at ->
                         Set.of("transfer", "renounce").contains(journey.get(at).act()))
@@ -76,14 +76,14 @@ public record ItemOwnership(
     }
 
     /** The last claim with a key that passes the test. */
-    public static Optional<ItemEvent> lastClaim(List<ItemEvent> journey, Predicate<String> key) {
+    public static Optional<ItemJourneyStep> lastClaim(List<ItemJourneyStep> journey, Predicate<String> key) {
         return journey.reversed().stream()
                 .filter(event -> event.act().equals("claim") && key.test(event.ownerKey()))
                 .findFirst();
     }
 
     /** The number q that the next signature of an owner must contain (docs/spec/entries.md). */
-    public static long sequence(List<ItemEvent> journey) {
+    public static long sequence(List<ItemJourneyStep> journey) {
         return journey.stream()
                 .filter(event -> ACTS.contains(event.act())
                         || event.act().equals("return")
@@ -92,7 +92,7 @@ public record ItemOwnership(
     }
 
     /** The observations with the places that buyers named; each stands right before the claim of an item whose sale no shop recorded. */
-    public static List<ItemEvent> purchases(List<ItemEvent> journey) {
+    public static List<ItemJourneyStep> purchases(List<ItemJourneyStep> journey) {
         return journey.stream()
                 .filter(claim ->
                         claim.act().equals("claim") && !claim.prior().status().equals(ItemState.SOLD))
@@ -103,7 +103,7 @@ public record ItemOwnership(
     }
 
     /** For a sold item: whether it became sold by a claim, so that no shop has recorded the sale. */
-    public static boolean isSaleUnrecorded(List<ItemEvent> journey) {
+    public static boolean isSaleUnrecorded(List<ItemJourneyStep> journey) {
         return journey.reversed().stream()
                 .filter(event -> !event.prior().status().equals(ItemState.SOLD))
                 .filter(event -> event.act().equals("claim") || event.act().equals("sell"))
@@ -111,7 +111,7 @@ public record ItemOwnership(
                 .anyMatch(event -> event.act().equals("claim"));
     }
 
-    private ItemOwnership after(ItemEvent event) {
+    private ItemOwnership after(ItemJourneyStep event) {
         return switch (event.act()) {
             case "transfer", "recover" ->
                 new ItemOwnership(event.ownerKey(), event, stolen, Optional.empty(), registration);

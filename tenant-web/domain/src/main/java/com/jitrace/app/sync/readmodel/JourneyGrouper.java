@@ -27,7 +27,7 @@ public class JourneyGrouper {
      * @param run the items, with the present state of the first
      * @param events oldest first
      */
-    public record SharedJourney(ItemStateRun run, List<ItemEvent> events) {}
+    public record SharedJourney(ItemStateRun run, List<ItemJourneyStep> events) {}
 
     private final ItemEventRepository itemEventRepository;
     private final ItemHistoryQueries itemHistoryQueries;
@@ -52,7 +52,7 @@ public class JourneyGrouper {
     }
 
     /** The items of a step with their journeys up to and including it; without those for which it was corrected. */
-    public List<SharedJourney> upTo(ItemEvent step, Set<Integer> cuts) {
+    public List<SharedJourney> upTo(ItemJourneyStep step, Set<Integer> cuts) {
         long lastCorrection = itemHistoryQueries.lastCorrection(step);
         return read(
                         step.ref(),
@@ -65,7 +65,7 @@ public class JourneyGrouper {
     }
 
     /** The same for many steps of one batch, with few queries. It reads their items' later steps too, so give it steps of few items. */
-    public Map<ItemEvent.Id, List<SharedJourney>> upTo(List<ItemEvent> steps, Set<Integer> cuts) {
+    public Map<ItemJourneyStep.Id, List<SharedJourney>> upTo(List<ItemJourneyStep> steps, Set<Integer> cuts) {
         BitSet items = new BitSet();
         steps.forEach(step -> items.set(step.first(), step.last() + 1));
         List<ItemStateRun.Span> spans = new ArrayList<>();
@@ -79,14 +79,14 @@ public class JourneyGrouper {
                 .forEach(journey -> journeys.put(journey.run().first(), journey));
         return steps.stream()
                 .collect(Collectors.toMap(
-                        ItemEvent::id,
+                        ItemJourneyStep::id,
                         step -> journeys.subMap(step.first(), step.last() + 1).values().stream()
                                 .flatMap(journey -> endingWith(step, journey))
                                 .toList()));
     }
 
     /** Empty if the step was corrected for these items. */
-    private static Stream<SharedJourney> endingWith(ItemEvent step, SharedJourney whole) {
+    private static Stream<SharedJourney> endingWith(ItemJourneyStep step, SharedJourney whole) {
         return Stream.of(whole)
                 .map(journey -> new SharedJourney(
                         journey.run(),
@@ -107,11 +107,11 @@ public class JourneyGrouper {
     }
 
     private List<SharedJourney> divide(
-            String ref, List<ItemStateRun.Span> spans, Set<Integer> cuts, List<ItemEvent> events) {
+            String ref, List<ItemStateRun.Span> spans, Set<Integer> cuts, List<ItemJourneyStep> events) {
         NavigableSet<Integer> starts = new TreeSet<>(cuts);
         events.forEach(event -> starts.addAll(List.of(event.first(), event.last() + 1)));
         spans.forEach(span -> starts.addAll(List.of(span.first(), span.last() + 1)));
-        NavigableMap<Integer, List<ItemEvent>> journeys = new TreeMap<>();
+        NavigableMap<Integer, List<ItemJourneyStep>> journeys = new TreeMap<>();
         spans.forEach(span ->
                 starts.subSet(span.first(), span.last() + 1).forEach(start -> journeys.put(start, new ArrayList<>())));
         events.forEach(event ->
@@ -140,10 +140,10 @@ public class JourneyGrouper {
     }
 
     /** A correction takes effect only for items whose history ends with its author's entry. */
-    private static List<ItemEvent> uncorrected(List<ItemEvent> journey) {
-        List<ItemEvent> kept = new ArrayList<>();
+    private static List<ItemJourneyStep> uncorrected(List<ItemJourneyStep> journey) {
+        List<ItemJourneyStep> kept = new ArrayList<>();
         for (int i = 0; i < journey.size(); i++) {
-            ItemEvent event = journey.get(i);
+            ItemJourneyStep event = journey.get(i);
             boolean takenBack = i + 1 < journey.size()
                     && CORRECTABLE.contains(event.act())
                     && journey.get(i + 1).act().equals("correct")

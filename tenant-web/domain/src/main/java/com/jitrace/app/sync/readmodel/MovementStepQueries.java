@@ -37,20 +37,20 @@ public class MovementStepQueries {
         return Sql.of("SELECT ref FROM rm_event WHERE entry = ?", entry);
     }
 
-    public List<ItemEvent> ofEntries(Set<String> entries) {
+    public List<ItemJourneyStep> ofEntries(Set<String> entries) {
         return entries.isEmpty()
                 ? List.of()
-                : session.createQuery("from ItemEvent e where e.entry in (:entries)", ItemEvent.class)
+                : session.createQuery("from ItemJourneyStep e where e.entry in (:entries)", ItemJourneyStep.class)
                         .setParameterList("entries", entries)
                         .list();
     }
 
     /** The steps after a log index that can end a shipment of some of these items. */
-    public List<ItemEvent> endingShipments(String ref, ItemStateRun.Span items, long afterLeaf) {
+    public List<ItemJourneyStep> endingShipments(String ref, ItemStateRun.Span items, long afterLeaf) {
         return session.createQuery(
-                        "from ItemEvent e where e.ref = :ref and e.firstIndex <= :last and e.lastIndex >= :first"
+                        "from ItemJourneyStep e where e.ref = :ref and e.firstIndex <= :last and e.lastIndex >= :first"
                                 + " and e.id.leafIndex > :leaf and e.act in ('receive', 'correct', 'cancel', 'destroy')",
-                        ItemEvent.class)
+                        ItemJourneyStep.class)
                 .setParameter("ref", ref)
                 .setParameter("first", items.first())
                 .setParameter("last", items.last())
@@ -119,7 +119,7 @@ public class MovementStepQueries {
     /** The region of a party's last receipt that names one. */
     public Optional<String> lastRegionOfReceipt(String party) {
         return session.createQuery(
-                        "select e.region from ItemEvent e where e.author = :party and e.act = 'receive'"
+                        "select e.region from ItemJourneyStep e where e.author = :party and e.act = 'receive'"
                                 + " and e.region <> '' order by e.id.leafIndex desc",
                         String.class)
                 .setParameter("party", party)
@@ -128,11 +128,11 @@ public class MovementStepQueries {
     }
 
     /** The shipments of some of these items, newest first. */
-    public List<ItemEvent> shipmentsOf(String ref, ItemStateRun.Span items) {
+    public List<ItemJourneyStep> shipmentsOf(String ref, ItemStateRun.Span items) {
         return session.createQuery(
-                        "from ItemEvent e where e.ref = :ref and e.act = 'ship' and e.firstIndex <= :last"
+                        "from ItemJourneyStep e where e.ref = :ref and e.act = 'ship' and e.firstIndex <= :last"
                                 + " and e.lastIndex >= :first order by e.id.leafIndex desc, e.id.part",
-                        ItemEvent.class)
+                        ItemJourneyStep.class)
                 .setParameter("ref", ref)
                 .setParameter("first", items.first())
                 .setParameter("last", items.last())

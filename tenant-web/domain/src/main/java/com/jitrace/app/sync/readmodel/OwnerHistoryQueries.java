@@ -1,7 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.Collection;
@@ -47,13 +47,14 @@ public class OwnerHistoryQueries {
     }
 
     /** Counts the wanted ones among these batches' items that have an owner, without holding them in memory. */
-    public long countOwned(Collection<String> refs, Predicate<ItemName> wanted) {
+    public long countOwned(Collection<String> refs, Predicate<ItemReference> wanted) {
         long[] count = {0};
         Sql.of("""
                 SELECT ref, first_index FROM rm_event WHERE ref IN (?) AND act IN ('claim', ?)
                 GROUP BY ref, first_index HAVING MAX(IF(act = 'claim', leaf_index, 0)) = MAX(leaf_index)""", refs, RELEASING_ACTS).stream(
                 session,
-                row -> count[0] += wanted.test(new ItemName(row.getString("ref"), row.getInt("first_index"))) ? 1 : 0);
+                row -> count[0] +=
+                        wanted.test(new ItemReference(row.getString("ref"), row.getInt("first_index"))) ? 1 : 0);
         return count[0];
     }
 

@@ -197,13 +197,14 @@ public class PartQueries {
      * Counted pieces that were built into neighbouring items, in the order of the log; considers the first 1,000 items and returns at most {@code
      * rowsMax} rows.
      */
-    public List<StockEvent> countedInto(String ref, ItemStateRun.Span items, int rowsMax) {
+    public List<CountedPartsMovement> countedInto(String ref, ItemStateRun.Span items, int rowsMax) {
         List<String> names = IntStream.rangeClosed(items.first(), items.last())
                 .limit(COUNTED_ITEMS_MAX)
                 .mapToObj(index -> ref + "/" + index)
                 .toList();
         return session.createQuery(
-                        "from StockEvent e where e.toHolder in (:items) order by e.id.leafIndex", StockEvent.class)
+                        "from CountedPartsMovement e where e.toHolder in (:items) order by e.id.leafIndex",
+                        CountedPartsMovement.class)
                 .setParameterList("items", names)
                 .setMaxResults(rowsMax)
                 .list();
@@ -232,14 +233,14 @@ public class PartQueries {
         return Optional.ofNullable(session.find(CertifiedLot.class, id));
     }
 
-    public Optional<CountedStock> stock(String lot, String holder) {
-        return Optional.ofNullable(session.find(CountedStock.class, new CountedStock.Id(lot, holder)));
+    public Optional<UncodedPartStock> stock(String lot, String holder) {
+        return Optional.ofNullable(session.find(UncodedPartStock.class, new UncodedPartStock.Id(lot, holder)));
     }
 
     /** Counted parts at a holder, in the order of their lots. */
-    public List<CountedStock> stockAt(String holder) {
+    public List<UncodedPartStock> stockAt(String holder) {
         return session.createQuery(
-                        "from CountedStock s where s.id.holder = :holder order by s.id.lot", CountedStock.class)
+                        "from UncodedPartStock s where s.id.holder = :holder order by s.id.lot", UncodedPartStock.class)
                 .setParameter("holder", holder)
                 .list();
     }
@@ -248,8 +249,8 @@ public class PartQueries {
     public Map<String, Long> countedIn(String item) {
         Map<String, Long> pieces = new TreeMap<>();
         session.createQuery(
-                        "from StockEvent e where e.toHolder = :item or e.fromHolder = :item order by e.id.leafIndex",
-                        StockEvent.class)
+                        "from CountedPartsMovement e where e.toHolder = :item or e.fromHolder = :item order by e.id.leafIndex",
+                        CountedPartsMovement.class)
                 .setParameter("item", item)
                 .list()
                 .forEach(event -> pieces.merge(
@@ -263,16 +264,19 @@ public class PartQueries {
     }
 
     /** The holders of a lot's pieces; at most {@code rowsMax} rows. */
-    public List<CountedStock> stockOf(String lot, int rowsMax) {
+    public List<UncodedPartStock> stockOf(String lot, int rowsMax) {
         return Sql.of("SELECT holder, qty FROM rm_stock WHERE lot = ? ORDER BY holder LIMIT ?", lot, rowsMax)
                 .list(
                         session,
-                        row -> new CountedStock(new CountedStock.Id(lot, row.getString("holder")), row.getLong("qty")));
+                        row -> new UncodedPartStock(
+                                new UncodedPartStock.Id(lot, row.getString("holder")), row.getLong("qty")));
     }
 
     /** The entries that moved a lot's counted pieces, in the order of the log; at most {@code rowsMax} rows. */
-    public List<StockEvent> flowsOf(String lot, int rowsMax) {
-        return session.createQuery("from StockEvent e where e.id.lot = :lot order by e.id.leafIndex", StockEvent.class)
+    public List<CountedPartsMovement> flowsOf(String lot, int rowsMax) {
+        return session.createQuery(
+                        "from CountedPartsMovement e where e.id.lot = :lot order by e.id.leafIndex",
+                        CountedPartsMovement.class)
                 .setParameter("lot", lot)
                 .setMaxResults(rowsMax)
                 .list();

@@ -1,7 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.feature.FeatureUsageProbe;
+import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.key.OrganisationKeyRepository;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.QueryCache;
@@ -25,7 +25,7 @@ public class ReadModelQueries {
     private static final int ROWS_MAX = 500;
 
     /** For caching {@link #recallsInForce}. */
-    public static final QueryCache.Query<List<RecallFlag>> RECALLS_IN_FORCE = new QueryCache.Query<>("rm_recall");
+    public static final QueryCache.Query<List<CertifiedRecall>> RECALLS_IN_FORCE = new QueryCache.Query<>("rm_recall");
 
     /** For caching {@link #authorisations}, or some of them. */
     public static final QueryCache.Query<List<CertifiedAuthorisation>> AUTHORISATIONS =
@@ -266,17 +266,17 @@ public class ReadModelQueries {
     }
 
     /** The journey of one item, oldest step first. */
-    public List<ItemEvent> journey(String ref, int index) {
+    public List<ItemJourneyStep> journey(String ref, int index) {
         return itemEventRepository.of(ref, index, ROWS_MAX);
     }
 
     /** The entries that commissioned or released some of these items, in the order of their first item. */
-    public List<ItemEvent> makings(String ref, ItemStateRun.Span items) {
+    public List<ItemJourneyStep> makings(String ref, ItemStateRun.Span items) {
         return session.createQuery(
-                        "from ItemEvent e where e.ref = :ref and e.act in ('commission', 'release')"
+                        "from ItemJourneyStep e where e.ref = :ref and e.act in ('commission', 'release')"
                                 + " and e.firstIndex <= :last and e.lastIndex >= :first"
                                 + " order by e.firstIndex, e.id.leafIndex, e.id.part",
-                        ItemEvent.class)
+                        ItemJourneyStep.class)
                 .setParameter("ref", ref)
                 .setParameter("first", items.first())
                 .setParameter("last", items.last())
@@ -286,7 +286,7 @@ public class ReadModelQueries {
     /** Log indices of the entries in the journeys of these items. */
     public List<Long> leavesOf(String ref, ItemStateRun.Span items) {
         return session.createQuery(
-                        "select distinct e.id.leafIndex from ItemEvent e where e.ref = :ref and e.firstIndex <= :last"
+                        "select distinct e.id.leafIndex from ItemJourneyStep e where e.ref = :ref and e.firstIndex <= :last"
                                 + " and e.lastIndex >= :first order by e.id.leafIndex",
                         Long.class)
                 .setParameter("ref", ref)
@@ -298,7 +298,7 @@ public class ReadModelQueries {
     /** The items that one of these parties commissioned or shipped; the spans may overlap. */
     public List<ItemStateRun.Span> handled(String ref, ItemStateRun.Span items, Set<String> parties) {
         return session.createQuery(
-                        "select distinct e.firstIndex, e.lastIndex from ItemEvent e where e.ref = :ref and e.act in"
+                        "select distinct e.firstIndex, e.lastIndex from ItemJourneyStep e where e.ref = :ref and e.act in"
                                 + " ('commission', 'ship') and e.author in (:parties) and e.firstIndex <= :last"
                                 + " and e.lastIndex >= :first",
                         ItemStateRun.Span.class)
@@ -316,7 +316,7 @@ public class ReadModelQueries {
                         .anyMatch(state -> state.custodian().equals(party)
                                 || state.addressee().equals(party))
                 || session.createQuery(
-                                        "select count(e) from ItemEvent e where e.ref = :ref and e.firstIndex <= :last"
+                                        "select count(e) from ItemJourneyStep e where e.ref = :ref and e.firstIndex <= :last"
                                                 + " and e.lastIndex >= :first and (e.toParty = :party"
                                                 + " or e.author = :party and e.act = 'receive')",
                                         Long.class)
@@ -333,14 +333,15 @@ public class ReadModelQueries {
      *
      * @param entry batch id, colon, index in the batch
      */
-    public List<ItemEvent> stepsOf(String entry) {
-        return session.createQuery("from ItemEvent e where e.entry = :entry order by e.id.part", ItemEvent.class)
+    public List<ItemJourneyStep> stepsOf(String entry) {
+        return session.createQuery(
+                        "from ItemJourneyStep e where e.entry = :entry order by e.id.part", ItemJourneyStep.class)
                 .setParameter("entry", entry)
                 .list();
     }
 
     /** The items of a step's batch that entries have named since, up to an index of the log. A correction of the step does not restore these. */
-    public List<ItemStateRun.Span> touchedSince(ItemEvent step, long beforeLeaf) {
+    public List<ItemStateRun.Span> touchedSince(ItemJourneyStep step, long beforeLeaf) {
         Stream<ItemStateRun.Span> moved = stepsAfter(step.ref(), step.leafIndex()).stream()
                 .filter(other -> other.viaUnit().isEmpty() && other.leafIndex() < beforeLeaf)
                 .map(other -> new ItemStateRun.Span(other.first(), other.last()));
@@ -352,43 +353,46 @@ public class ReadModelQueries {
     }
 
     /** The steps of a batch's items after an index of the log. */
-    public List<ItemEvent> stepsAfter(String ref, long leaf) {
-        return session.createQuery("from ItemEvent e where e.ref = :ref and e.id.leafIndex > :leaf", ItemEvent.class)
+    public List<ItemJourneyStep> stepsAfter(String ref, long leaf) {
+        return session.createQuery(
+                        "from ItemJourneyStep e where e.ref = :ref and e.id.leafIndex > :leaf", ItemJourneyStep.class)
                 .setParameter("ref", ref)
                 .setParameter("leaf", leaf)
                 .list();
     }
 
     /** Every recall of single items of a batch, lifted or not. */
-    public List<RecallFlag> itemRecalls(String ref) {
-        return session.createQuery("from RecallFlag r where r.scope = 'items' and r.target = :ref", RecallFlag.class)
+    public List<CertifiedRecall> itemRecalls(String ref) {
+        return session.createQuery(
+                        "from CertifiedRecall r where r.scope = 'items' and r.target = :ref", CertifiedRecall.class)
                 .setParameter("ref", ref)
                 .list();
     }
 
-    public List<RecallFlag> recallsInForce() {
+    public List<CertifiedRecall> recallsInForce() {
         return session.createQuery(
-                        "from RecallFlag r where r.liftedAt = 0 order by r.id.leafIndex, r.id.part", RecallFlag.class)
+                        "from CertifiedRecall r where r.liftedAt = 0 order by r.id.leafIndex, r.id.part",
+                        CertifiedRecall.class)
                 .list();
     }
 
     /** Recalls in force that concern an item: of its product, its lot, its batch, a unit that contains it, or the item itself. */
-    public List<RecallFlag> recalls(String product, String ref, int index) {
+    public List<CertifiedRecall> recalls(String product, String ref, int index) {
         return recalls(product, ref, index, state(ref, index));
     }
 
     /** The same for callers that have read the item's state already. */
-    public List<RecallFlag> recalls(String product, String ref, int index, ItemState state) {
+    public List<CertifiedRecall> recalls(String product, String ref, int index, ItemState state) {
         List<String> units =
                 unitRepository.around(state.unit()).stream().map(PackedUnit::id).toList();
         // Hibernate translates a query with a list parameter again each time, and most items are in no unit
-        Query<RecallFlag> query = session.createQuery(
-                        "from RecallFlag r where r.liftedAt = 0 and (r.scope = 'product' and r.target = :product"
+        Query<CertifiedRecall> query = session.createQuery(
+                        "from CertifiedRecall r where r.liftedAt = 0 and (r.scope = 'product' and r.target = :product"
                                 + " or r.scope = 'lot' and r.target = :lot"
                                 + (units.isEmpty() ? "" : " or r.scope = 'unit' and r.target in (:units)")
                                 + " or r.scope in ('batch', 'items') and r.target = :ref"
                                 + " and r.firstIndex <= :index and r.lastIndex >= :index) order by r.id.leafIndex",
-                        RecallFlag.class)
+                        CertifiedRecall.class)
                 .setParameter("product", product)
                 .setParameter("lot", state.lot().isEmpty() ? "-" : state.lot())
                 .setParameter("ref", ref)
@@ -398,17 +402,17 @@ public class ReadModelQueries {
     }
 
     @Produces
-    static FeatureUse useOfOwnKey() {
-        return new FeatureUse(Feature.OWN_KEY, "SELECT 1 FROM rm_own_key");
+    static FeatureUsageProbe useOfOwnKey() {
+        return new FeatureUsageProbe(OptionalBrandFeature.OWN_KEY, "SELECT 1 FROM rm_own_key");
     }
 
     @Produces
-    static FeatureUse useOfUnit() {
-        return new FeatureUse(Feature.UNITS, "SELECT 1 FROM rm_unit");
+    static FeatureUsageProbe useOfUnit() {
+        return new FeatureUsageProbe(OptionalBrandFeature.UNITS, "SELECT 1 FROM rm_unit");
     }
 
     @Produces
-    static FeatureUse useOfShipment() {
-        return new FeatureUse(Feature.SHIPMENTS, "SELECT 1 FROM rm_shipment");
+    static FeatureUsageProbe useOfShipment() {
+        return new FeatureUsageProbe(OptionalBrandFeature.SHIPMENTS, "SELECT 1 FROM rm_shipment");
     }
 }

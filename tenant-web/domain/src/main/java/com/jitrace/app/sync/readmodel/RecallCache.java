@@ -15,17 +15,18 @@ public class RecallCache {
 
     private final ReadModelQueries readModelQueries;
     private final QueryCache cache;
-    private final BatchQueries batchQueries;
+    private final BatchLotAndProductQueries batchLotAndProductQueries;
 
     @Inject
-    RecallCache(ReadModelQueries readModelQueries, QueryCache cache, BatchQueries batchQueries) {
+    RecallCache(
+            ReadModelQueries readModelQueries, QueryCache cache, BatchLotAndProductQueries batchLotAndProductQueries) {
         this.readModelQueries = readModelQueries;
         this.cache = cache;
-        this.batchQueries = batchQueries;
+        this.batchLotAndProductQueries = batchLotAndProductQueries;
     }
 
     /** The recalls in force that concern an item; those up to the cursor are certainly among them, whichever web node projected them. */
-    public List<RecallFlag> ofItem(String product, String ref, int index, ReadModelQueries.StateAtCursor item) {
+    public List<CertifiedRecall> ofItem(String product, String ref, int index, ReadModelQueries.StateAtCursor item) {
         Set<String> targets = targets(item.cursor());
         ItemState state = item.state();
         boolean named = targets.contains(product)
@@ -36,7 +37,7 @@ public class RecallCache {
     }
 
     /** Every recall of single items of a batch, lifted or not. */
-    public List<RecallFlag> ofSingleItems(String ref, ReadModelCursor cursor) {
+    public List<CertifiedRecall> ofSingleItems(String ref, ReadModelCursor cursor) {
         return targets(cursor).contains(ref) ? readModelQueries.itemRecalls(ref) : List.of();
     }
 
@@ -47,11 +48,12 @@ public class RecallCache {
      */
     public boolean anyInForce(Set<String> products, Set<String> refs) {
         return cache.get(IN_FORCE, List.of(products, refs), () -> {
-            return batchQueries.anyRecallInForce(refs, products);
+            return batchLotAndProductQueries.anyRecallInForce(refs, products);
         });
     }
 
     private Set<String> targets(ReadModelCursor cursor) {
-        return cache.get(TARGETS, List.of(cursor.rightsHeight()), () -> Set.copyOf(batchQueries.recallTargets()));
+        return cache.get(
+                TARGETS, List.of(cursor.rightsHeight()), () -> Set.copyOf(batchLotAndProductQueries.recallTargets()));
     }
 }

@@ -77,9 +77,10 @@ public class RecalledItemQueries {
 
     private Map<String, List<String>> targetsByScope() {
         return readModelQueries.recallsInForce().stream()
-                .map(RecallFlag::target)
+                .map(CertifiedRecall::target)
                 .collect(Collectors.groupingBy(
-                        RecallFlag.Target::scope, Collectors.mapping(RecallFlag.Target::target, Collectors.toList())));
+                        CertifiedRecall.Target::scope,
+                        Collectors.mapping(CertifiedRecall.Target::target, Collectors.toList())));
     }
 
     private List<String> units(Map<String, List<String>> targets) {

@@ -77,7 +77,7 @@ public class SaleQueries {
 
     private List<Sale> page(Sql wanted) {
         return Sql.of(
-                        "SELECT e.leaf_index, e.part, e.author, " + ForeignReturnQueries.SELLER
+                        "SELECT e.leaf_index, e.part, e.author, " + ReturnByNonSellerQueries.SELLER
                                 + " AS seller, e.first_index, e.last_index,"
                                 + " IF(e.captured_at > 0, e.captured_at, e.block_time) AS sold_at, e.region, e.opening FROM rm_event e"
                                 + " WHERE ? ORDER BY e.leaf_index DESC, e.part DESC LIMIT ?",

@@ -122,18 +122,19 @@ public class UnitRepository {
     }
 
     /** The steps that put items into the unit, or into a unit that is inside it now; the items may have left since. */
-    public List<ItemEvent> packings(String id) {
+    public List<ItemJourneyStep> packings(String id) {
         return session.createQuery(
-                        "select e from UnitEvent u join ItemEvent e on e.id.leafIndex = u.id.leafIndex"
+                        "select e from UnitHistoryStep u join ItemJourneyStep e on e.id.leafIndex = u.id.leafIndex"
                                 + " where u.id.unit in (:units) and e.act = 'pack' and e.packedIn = u.id.unit",
-                        ItemEvent.class)
+                        ItemJourneyStep.class)
                 .setParameterList("units", within(id))
                 .list();
     }
 
     /** The steps of a unit's history, oldest first. */
-    public List<UnitEvent> journey(String id) {
-        return session.createQuery("from UnitEvent e where e.id.unit = :unit order by e.id.leafIndex", UnitEvent.class)
+    public List<UnitHistoryStep> journey(String id) {
+        return session.createQuery(
+                        "from UnitHistoryStep e where e.id.unit = :unit order by e.id.leafIndex", UnitHistoryStep.class)
                 .setParameter("unit", id)
                 .list();
     }
@@ -147,15 +148,15 @@ public class UnitRepository {
     }
 
     /** Recalls in force of the unit or of a unit that contains it. */
-    public List<RecallFlag> recalls(String id) {
+    public List<CertifiedRecall> recalls(String id) {
         List<String> around = around(id).stream().map(PackedUnit::id).toList();
         if (around.isEmpty()) {
             return List.of();
         }
         return session.createQuery(
-                        "from RecallFlag r where r.liftedAt = 0 and r.scope = 'unit' and r.target in (:units)"
+                        "from CertifiedRecall r where r.liftedAt = 0 and r.scope = 'unit' and r.target in (:units)"
                                 + " order by r.id.leafIndex",
-                        RecallFlag.class)
+                        CertifiedRecall.class)
                 .setParameterList("units", around)
                 .list();
     }

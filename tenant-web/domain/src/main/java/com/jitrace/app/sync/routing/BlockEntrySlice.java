@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
  * @param packingLists of the units that these entries ship to the reader, by the entry's index in the log
  */
 public record BlockEntrySlice(
-        long height, long time, List<EntryPosition> entries, Map<Long, PackingList> packingLists) {
+        long height, long time, List<EntryPosition> entries, Map<Long, ShippedUnitSnapshot> packingLists) {
     public static BlockEntrySlice whole(CertifiedBlock block) {
         List<EntryPosition> entries = block.batches().stream()
                 .flatMap(batch -> IntStream.range(0, batch.statements().size())

@@ -3,25 +3,25 @@ package com.jitrace.app.sync.routing;
 import com.jitrace.chain.entry.AdmitStatement;
 import com.jitrace.chain.entry.AssemblyStatement;
 import com.jitrace.chain.entry.AuthoriseStatement;
+import com.jitrace.chain.entry.CodeLicenceStatement;
 import com.jitrace.chain.entry.CountedPartsStatement;
 import com.jitrace.chain.entry.CountersignStatement;
-import com.jitrace.chain.entry.DeclarationStatement;
+import com.jitrace.chain.entry.DocumentCommitmentStatement;
 import com.jitrace.chain.entry.EquivocationStatement;
 import com.jitrace.chain.entry.GovernanceStatement;
 import com.jitrace.chain.entry.IssueCodesStatement;
 import com.jitrace.chain.entry.KeyVetoStatement;
-import com.jitrace.chain.entry.LicenceStatement;
 import com.jitrace.chain.entry.LotStatement;
 import com.jitrace.chain.entry.MovementStatement;
 import com.jitrace.chain.entry.NewPartyStatement;
-import com.jitrace.chain.entry.NoteStatement;
 import com.jitrace.chain.entry.OwnKeyChangeStatement;
 import com.jitrace.chain.entry.OwnershipStatement;
 import com.jitrace.chain.entry.PackingStatement;
+import com.jitrace.chain.entry.PartyMasterDataStatement;
 import com.jitrace.chain.entry.ProductStatement;
 import com.jitrace.chain.entry.RecallOrLiftStatement;
 import com.jitrace.chain.entry.RecallScope;
-import com.jitrace.chain.entry.RevokeStatement;
+import com.jitrace.chain.entry.RevokeAuthorisationStatement;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -38,14 +38,14 @@ import java.util.stream.Stream;
 public final class BlockRouter {
 
     private final BlockEntrySlice block;
-    private final RoutedSubjectRepository subjects;
-    private final RoutedGoods goods;
+    private final SubjectFollowerPartyRepository subjects;
+    private final GoodsHolderTracker goods;
     private final EntryRecipientRepository entryRecipientRepository;
 
     public BlockRouter(
             EntryRecipientRepository entryRecipientRepository,
-            RoutedGoods.Factory routedGoodsFactory,
-            RoutedSubjectRepository.Factory routedSubjectRepositoryFactory,
+            GoodsHolderTracker.Factory routedGoodsFactory,
+            SubjectFollowerPartyRepository.Factory routedSubjectRepositoryFactory,
             BlockEntrySlice block) {
         this.entryRecipientRepository = entryRecipientRepository;
 
@@ -90,7 +90,7 @@ public final class BlockRouter {
     private Set<String> others(EntryPosition line) {
         return switch (line.statement()) {
             case GovernanceStatement governed -> ofGoverned(governed, line.author());
-            case DeclarationStatement declaration -> ofDeclaration(declaration, line.author());
+            case PartyMasterDataStatement declaration -> ofDeclaration(declaration, line.author());
             case MovementStatement movement -> goods.move(movement, line);
             case PackingStatement packing -> goods.pack(packing, line);
             case AssemblyStatement building -> goods.build(building, line.author());
@@ -110,14 +110,14 @@ public final class BlockRouter {
     private Set<String> ofGoverned(GovernanceStatement governed, String author) {
         if (governed instanceof NewPartyStatement party) {
             return with(subjects.brandOf(party.party()), party.party());
-        } else if (governed instanceof LicenceStatement licence) {
+        } else if (governed instanceof CodeLicenceStatement licence) {
             subjects.add(licence.licence(), Set.of(author));
             return Set.of(licence.brand());
         }
         return Set.of();
     }
 
-    private Set<String> ofDeclaration(DeclarationStatement declaration, String author) {
+    private Set<String> ofDeclaration(PartyMasterDataStatement declaration, String author) {
         return switch (declaration) {
             case LotStatement lot -> {
                 subjects.add(lot.lot(), Set.of(author));
@@ -133,10 +133,10 @@ public final class BlockRouter {
                 given.parent().ifPresent(parent -> subjects.add(parent, Set.of(given.to())));
                 yield parties;
             }
-            case RevokeStatement revoke -> subjects.of(revoke.auth());
+            case RevokeAuthorisationStatement revoke -> subjects.of(revoke.auth());
             case AdmitStatement admit -> with(subjects.brandOf(admit.party()), admit.party());
             case ProductStatement product -> Set.of();
-            case NoteStatement note -> Set.of();
+            case DocumentCommitmentStatement note -> Set.of();
             case KeyVetoStatement veto -> Set.of();
             case CountersignStatement countersign -> Set.of();
             case OwnKeyChangeStatement change -> Set.of(change.brand());
@@ -151,14 +151,14 @@ public final class BlockRouter {
     @Dependent
     public static class Factory {
         private final EntryRecipientRepository entryRecipientRepository;
-        private final RoutedGoods.Factory routedGoodsFactory;
-        private final RoutedSubjectRepository.Factory routedSubjectRepositoryFactory;
+        private final GoodsHolderTracker.Factory routedGoodsFactory;
+        private final SubjectFollowerPartyRepository.Factory routedSubjectRepositoryFactory;
 
         @Inject
         Factory(
                 EntryRecipientRepository entryRecipientRepository,
-                RoutedGoods.Factory routedGoodsFactory,
-                RoutedSubjectRepository.Factory routedSubjectRepositoryFactory) {
+                GoodsHolderTracker.Factory routedGoodsFactory,
+                SubjectFollowerPartyRepository.Factory routedSubjectRepositoryFactory) {
             this.entryRecipientRepository = entryRecipientRepository;
             this.routedGoodsFactory = routedGoodsFactory;
             this.routedSubjectRepositoryFactory = routedSubjectRepositoryFactory;

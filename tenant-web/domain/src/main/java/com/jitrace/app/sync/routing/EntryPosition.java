@@ -3,7 +3,7 @@ package com.jitrace.app.sync.routing;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.IndexRanges;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.MovementStatement;
 import com.jitrace.chain.entry.OwnershipStatement;
 import com.jitrace.chain.entry.PackingStatement;
@@ -47,7 +47,7 @@ public record EntryPosition(long height, long time, CertifiedBlock.Batch batch, 
                 : looseItems();
     }
 
-    static BatchItems only(ItemName item) {
+    static BatchItems only(ItemReference item) {
         return new BatchItems(item.batch(), IndexRanges.of(item.index(), item.index()));
     }
 }

@@ -152,7 +152,7 @@ public class EntryRecipientRepository {
     public BlockEntrySlice part(BlockEntrySlice whole, BitSet numbers, Parties parties) {
         List<EntryPosition> entries =
                 numbers.stream().mapToObj(whole.entries()::get).toList();
-        Map<Long, PackingList> lists = new HashMap<>();
+        Map<Long, ShippedUnitSnapshot> lists = new HashMap<>();
         for (EntryPosition line : entries) {
             if (line.statement() instanceof ShipStatement ship
                     && ship.goods() instanceof EventGoods.OfUnit

@@ -40,7 +40,7 @@ class ShippedUnitRepository {
     }
 
     /** Empty when the addressee knows the unit already. */
-    Optional<PackingList> read(long leaf) {
+    Optional<ShippedUnitSnapshot> read(long leaf) {
         Map<String, String> units = new TreeMap<>();
         Sql.of("SELECT id, inside FROM shipped_unit WHERE leaf_index = ?", leaf)
                 .list(session, row -> Map.entry(row.getString("id"), row.getString("inside")))
@@ -48,21 +48,21 @@ class ShippedUnitRepository {
         if (units.isEmpty()) {
             return Optional.empty();
         }
-        List<PackingList.Items> items = Sql.of(
+        List<ShippedUnitSnapshot.Items> items = Sql.of(
                         "SELECT ref, first_index, last_index, unit FROM shipped_run WHERE leaf_index = ?", leaf)
                 .list(
                         session,
-                        row -> new PackingList.Items(
+                        row -> new ShippedUnitSnapshot.Items(
                                 row.getString("ref"),
                                 new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index")),
                                 row.getString("unit")));
-        List<PackingList.Step> steps = Sql.of(
+        List<ShippedUnitSnapshot.Step> steps = Sql.of(
                         "SELECT unit, leaf_index, act, author, to_party, entry, block_time FROM routed_unit_step WHERE unit IN (?) AND leaf_index < ?",
                         units.keySet(),
                         leaf)
                 .list(
                         session,
-                        row -> new PackingList.Step(
+                        row -> new ShippedUnitSnapshot.Step(
                                 row.getString("unit"),
                                 row.getLong("leaf_index"),
                                 row.getString("act"),
@@ -70,6 +70,6 @@ class ShippedUnitRepository {
                                 row.getString("to_party"),
                                 row.getString("entry"),
                                 row.getLong("block_time")));
-        return Optional.of(new PackingList(units, items, steps));
+        return Optional.of(new ShippedUnitSnapshot(units, items, steps));
     }
 }

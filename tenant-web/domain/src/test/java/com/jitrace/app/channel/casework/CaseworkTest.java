@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.jitrace.app.channel.casefacts.CaseFactQueries;
 import com.jitrace.app.channel.casefacts.CaseItemGroup;
 import com.jitrace.app.channel.casefacts.CheckPlace;
+import com.jitrace.app.channel.question.AlertPartnerQuestionService;
 import com.jitrace.app.channel.question.CaseQuestionAnswerService;
 import com.jitrace.app.channel.question.PartnerCaseQuestion;
-import com.jitrace.app.channel.question.PartnerQuestionService;
 import com.jitrace.app.consumer.report.ProblemReport;
-import com.jitrace.app.consumer.report.ReportKind;
+import com.jitrace.app.consumer.report.ProblemReportKind;
 import com.jitrace.app.consumer.scananalysis.CodeCopyMark;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictService;
@@ -19,7 +19,7 @@ import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.organisation.notification.Notifications;
+import com.jitrace.app.organisation.notification.UserNotificationReader;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
@@ -52,23 +52,24 @@ class CaseworkTest {
     private final CaseworkService caseworkService = APPLICATION.the(CaseworkService.class);
     private final CaseDecisionService caseDecisionService = APPLICATION.the(CaseDecisionService.class);
     private final CaseViewService caseViewService = APPLICATION.the(CaseViewService.class);
-    private final PartnerQuestionService partnerQuestionService = APPLICATION.the(PartnerQuestionService.class);
+    private final AlertPartnerQuestionService alertPartnerQuestionService =
+            APPLICATION.the(AlertPartnerQuestionService.class);
     private final CaseQuestionAnswerService caseQuestionAnswerService =
             APPLICATION.the(CaseQuestionAnswerService.class);
 
     @Test
     void aCaseGoesFromItsAssignmentThroughThePartnersAnswerToItsDecision() {
         long id = TROUBLES.copied(0);
-        ProblemReport own = TROUBLES.report(0, ReportKind.COPIED, "twice on the shelf");
-        ProblemReport other = TROUBLES.report(19, ReportKind.OTHER, "the same shop");
+        ProblemReport own = TROUBLES.report(0, ProblemReportKind.COPIED, "twice on the shelf");
+        ProblemReport other = TROUBLES.report(19, ProblemReportKind.OTHER, "the same shop");
 
         done(() -> caseworkService.assign(id, COLLEAGUE.accountId()));
         done(() -> caseworkService.note(id, " Bought one 🍷 "));
         done(() -> caseworkService.addPhoto(id, TestTroubles.photo(40), "the label"));
         done(() -> caseworkService.attach(id, other.reference().toLowerCase(Locale.ROOT)));
-        done(() -> partnerQuestionService.ask(id, "Where is this bottle?", true));
+        done(() -> alertPartnerQuestionService.ask(id, "Where is this bottle?", true));
         assertThat(file(id).isWaitingForAnswer()).isTrue();
-        assertThat(WINE.asBrand(() -> partnerQuestionService.ask(id, "Well?", false)))
+        assertThat(WINE.asBrand(() -> alertPartnerQuestionService.ask(id, "Well?", false)))
                 .isEqualTo(CaseStepResult.QUESTION_PENDING);
 
         PartnerCaseQuestion question = question("Where is this bottle?");
@@ -82,7 +83,7 @@ class CaseworkTest {
                 .isEqualTo(CaseStepResult.ALREADY_ANSWERED);
         done(() -> caseDecisionService.decide(id, CaseDecision.COPIED, "The original is at the shop"));
         APPLICATION.clock().move(Duration.ofSeconds(1));
-        TROUBLES.report(0, ReportKind.COPIED, "after the decision");
+        TROUBLES.report(0, ProblemReportKind.COPIED, "after the decision");
 
         CaseFile file = file(id);
         assertThat(file.assignee()).isEqualTo(COLLEAGUE.displayName());
@@ -104,7 +105,7 @@ class CaseworkTest {
                         .rows()))
                 .extracting(ProblemReport::id)
                 .containsExactlyInAnyOrder(own.id(), other.id());
-        assertThat(APPLICATION.as(COLLEAGUE, APPLICATION.the(Notifications.class)::unseen))
+        assertThat(APPLICATION.as(COLLEAGUE, APPLICATION.the(UserNotificationReader.class)::unseen))
                 .filteredOn(notice -> notice.link().endsWith("?id=" + id))
                 .extracting(notice -> notice.kind())
                 .contains("case.assigned", "case.answered");
@@ -115,7 +116,7 @@ class CaseworkTest {
     void aPartnerGetsOnlyTheQuestionAndNobodyElseGetsThat() {
         long id = TROUBLES.copied(1);
         done(() -> caseworkService.note(id, "We doubt them"));
-        done(() -> partnerQuestionService.ask(id, "Only words", false));
+        done(() -> alertPartnerQuestionService.ask(id, "Only words", false));
 
         PartnerCaseQuestion question = question("Only words");
         assertThat(question.goods()).isEqualTo(new PartnerCaseQuestion.AskedGoods("", "", 0, List.of()));

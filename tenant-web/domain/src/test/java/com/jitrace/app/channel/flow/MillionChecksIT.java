@@ -66,7 +66,7 @@ class MillionChecksIT {
     @Test
     @EnabledIfSystemProperty(named = "jitrace.load.release", matches = ".+")
     void aYearsMapIsReadFasterThanByTheRelease() throws IOException {
-        ChannelFilter year = new ChannelFilter(365, "", "", "");
+        ChannelMapFilter year = new ChannelMapFilter(365, "", "", "");
         try (ReleasedChannelQueries release =
                 new ReleasedChannelQueries(Path.of(System.getProperty("jitrace.load.release")))) {
             long today = Duration.ofMillis(APPLICATION.clock().millis()).toDays();
@@ -87,7 +87,7 @@ class MillionChecksIT {
     @ParameterizedTest
     @CsvSource({"30, 1.5", "90, 2", "365, 3.3"})
     void thePageChannelsIsReadInTime(int days, double timesMax) {
-        ChannelFilter filter = new ChannelFilter(days, "", "", "");
+        ChannelMapFilter filter = new ChannelMapFilter(days, "", "", "");
         measure("channels, " + days + " days", timesMax, () -> readChannels(filter));
     }
 
@@ -96,15 +96,15 @@ class MillionChecksIT {
         measure(
                 "channels, a product's year",
                 9,
-                () -> readChannels(new ChannelFilter(365, YearOfChecks.id(7), "", "")));
+                () -> readChannels(new ChannelMapFilter(365, YearOfChecks.id(7), "", "")));
         measure(
                 "channels, a partner's year",
                 7,
-                () -> readChannels(new ChannelFilter(365, "", YearOfChecks.id(9), "")));
+                () -> readChannels(new ChannelMapFilter(365, "", YearOfChecks.id(9), "")));
     }
 
     /** All that the page reads. */
-    private void readChannels(ChannelFilter filter) {
+    private void readChannels(ChannelMapFilter filter) {
         assertThat(channelViewService.choices(filter).partners()).isNotEmpty();
         assertThat(channelViewService.places(filter)).isNotEmpty();
         assertThat(channelViewService.cityFlows(filter)).isNotEmpty();
@@ -118,14 +118,14 @@ class MillionChecksIT {
         measure(
                 "all partners, a year",
                 19,
-                () -> assertThat(channelViewService.partners(new ChannelFilter(365, "", "", "")))
+                () -> assertThat(channelViewService.partners(new ChannelMapFilter(365, "", "", "")))
                         .isNotEmpty());
     }
 
     @Test
     void allChecksAreInTheSums() {
-        List<DailyCheckSum> days =
-                BRAND.as(Role.BRAND_USER, () -> channelViewService.days(new ChannelFilter(365, "", "", "")));
+        List<DailyCheckTotals> days =
+                BRAND.as(Role.BRAND_USER, () -> channelViewService.days(new ChannelMapFilter(365, "", "", "")));
         assertThat(days.stream().mapToLong(day -> day.checks().all()).sum()).isEqualTo(CHECKS);
     }
 

@@ -42,8 +42,8 @@ final class ReleasedChannelQueries extends URLClassLoader {
     /** Returns what each query has read. */
     List<Object> readPage(int days, long today) {
         try {
-            Object filter = make(ChannelFilter.class, days, "", "", "");
-            Object queries = make(ChannelCheckSumQueries.class, filter, today);
+            Object filter = make(ChannelMapFilter.class, days, "", "", "");
+            Object queries = make(FilteredCheckTotalQueries.class, filter, today);
             List<Object> results = new ArrayList<>();
             for (String name : OF_THE_PAGE) {
                 Method query = queries.getClass().getDeclaredMethod(name);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.ownership.OwnerScenes;
 import com.jitrace.app.consumer.ownership.TestOwner;
-import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.geo.CheckLocation;
@@ -105,7 +105,7 @@ class ScanVerdictServiceTest {
     }
 
     private static List<VerdictState> statesInAnOutage(TestChannel channel, List<String> codes) throws Exception {
-        APPLICATION.clock().move(BatchWarningLoadWorker.ROUND_EACH);
+        APPLICATION.clock().move(OutageItemWarningLoadWorker.ROUND_EACH);
         APPLICATION.loadWarnings();
         APPLICATION.forgetCaches();
         APPLICATION.clock().move(Duration.ofSeconds(2));
@@ -137,7 +137,7 @@ class ScanVerdictServiceTest {
                                 Optional.empty(),
                                 code,
                                 CheckLocation.NONE,
-                                PageVisit.of("GET", "192.0.2.1", header -> null)),
+                                CheckVisitorData.of("GET", "192.0.2.1", header -> null)),
                 Texts.in(Language.ENGLISH));
     }
 }

@@ -3,7 +3,7 @@ package com.jitrace.app.consumer.certificate;
 import static com.jitrace.app.consumer.ownership.TestOwner.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.ownership.OwnerRequestRefusalReason;
 import com.jitrace.app.consumer.ownership.TestOwner;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.testing.TestApplication;
@@ -32,7 +32,7 @@ class OwnerCertificateServiceTest {
         TestOwner owner = TestOwner.withAnItem();
         assertThat(ownerCertificateService.certify(
                         owner.item(), owner.another().request("certificate", "json"), Language.ENGLISH))
-                .isEqualTo(OwnerRefusal.SIGNATURE.answer());
+                .isEqualTo(OwnerRequestRefusalReason.SIGNATURE.answer());
         byte[] file = done(
                 ownerCertificateService.certify(owner.item(), owner.request("certificate", "json"), Language.ENGLISH));
         assertThat(setIn(file)).isEmpty();

@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.dispute.DisputeAction;
 import com.jitrace.app.consumer.dispute.DisputeDecisionService;
-import com.jitrace.app.consumer.message.OwnerMailLinkService.MailChoice;
-import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.message.OwnerMailConfirmationService.MailChoice;
+import com.jitrace.app.consumer.ownership.OwnerRequestRefusalReason;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.ownership.OwnerScenes;
 import com.jitrace.app.consumer.ownership.TestOwner;
 import com.jitrace.app.consumer.push.TestPushService;
 import com.jitrace.app.consumer.push.TestPushService.Device;
 import com.jitrace.app.consumer.service.AfterSalesRefusal;
+import com.jitrace.app.consumer.service.ItemServiceBookEntry;
 import com.jitrace.app.consumer.service.ServiceBookService;
-import com.jitrace.app.consumer.service.ServiceEntry;
 import com.jitrace.app.organisation.mail.SmtpServer;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -51,7 +51,8 @@ class OwnerMessagesTest {
     private static final String SECRET = " " + "5a".repeat(16);
 
     private final OwnerSubscriptionService ownerSubscriptionService = APPLICATION.the(OwnerSubscriptionService.class);
-    private final OwnerMailLinkService ownerMailLinkService = APPLICATION.the(OwnerMailLinkService.class);
+    private final OwnerMailConfirmationService ownerMailConfirmationService =
+            APPLICATION.the(OwnerMailConfirmationService.class);
     private final TestChannel channel = TestChannel.of("Brut");
     private final TestOwner owner = ownerOf(0);
     private final String address = channel.ref() + "@owner.example";
@@ -186,7 +187,7 @@ class OwnerMessagesTest {
         messages.send();
         assertThat(letters()).hasSize(1);
         String token = letters().getFirst().replaceFirst("(?s).*#mail/", "").strip();
-        done(ownerMailLinkService.answer(token, MailChoice.CONFIRM));
+        done(ownerMailConfirmationService.answer(token, MailChoice.CONFIRM));
         TestOwner stranger = ownerOf(2);
         assertThat(done(giveMail(ownerOf(1), address + SECRET)).mailConfirmed()).isTrue();
 
@@ -197,8 +198,10 @@ class OwnerMessagesTest {
         assertThat(done(giveMail(stranger, address + SECRET.replace('5', '6'))).mailConfirmed())
                 .as("given by a stranger")
                 .isFalse();
-        assertThat(done(ownerMailLinkService.answer(token, MailChoice.ERASE))).isEqualTo(2);
-        assertThat(ownerMailLinkService.answer(token, MailChoice.CONFIRM)).isEqualTo(OwnerRefusal.MAIL_LINK.answer());
+        assertThat(done(ownerMailConfirmationService.answer(token, MailChoice.ERASE)))
+                .isEqualTo(2);
+        assertThat(ownerMailConfirmationService.answer(token, MailChoice.CONFIRM))
+                .isEqualTo(OwnerRequestRefusalReason.MAIL_LINK.answer());
         assertThat(messages.reach().mailed()).isEqualTo(2);
     }
 
@@ -207,15 +210,15 @@ class OwnerMessagesTest {
         Device oldest = messages.phoneOf(Language.ENGLISH, owner);
         assertThat(ownerSubscriptionService.addPhone(
                         owner.item(), owner.another().request("push", oldest.address()), Language.ENGLISH))
-                .isEqualTo(OwnerRefusal.SIGNATURE.answer());
+                .isEqualTo(OwnerRequestRefusalReason.SIGNATURE.answer());
         assertThat(ownerSubscriptionService.read(owner.item(), owner.another().request("subscriptions", "")))
-                .isEqualTo(OwnerRefusal.SIGNATURE.answer());
+                .isEqualTo(OwnerRequestRefusalReason.SIGNATURE.answer());
         assertThat(ownerSubscriptionService.addPhone(
                         owner.item(),
                         owner.request("push", oldest.address().replace("//", "//user@")),
                         Language.ENGLISH))
-                .isEqualTo(OwnerRefusal.PUSH_ADDRESS.answer());
-        assertThat(giveMail(owner, "nobody" + SECRET)).isEqualTo(OwnerRefusal.MAIL_ADDRESS.answer());
+                .isEqualTo(OwnerRequestRefusalReason.PUSH_ADDRESS.answer());
+        assertThat(giveMail(owner, "nobody" + SECRET)).isEqualTo(OwnerRequestRefusalReason.MAIL_ADDRESS.answer());
         for (int i = 0; i < OwnerSubscriptionService.PHONES_MAX; i++) {
             messages.phoneOf(Language.ENGLISH, owner);
         }
@@ -266,7 +269,11 @@ class OwnerMessagesTest {
         Device phone = messages.phoneOf(Language.ENGLISH, owner);
         Supplier<Optional<AfterSalesRefusal>> repair = () -> APPLICATION
                 .the(ServiceBookService.class)
-                .write(owner.code(), ServiceEntry.ServiceKind.REPAIR, LocalDate.now(APPLICATION.clock()), "New cork");
+                .write(
+                        owner.code(),
+                        ItemServiceBookEntry.ServiceKind.REPAIR,
+                        LocalDate.now(APPLICATION.clock()),
+                        "New cork");
         assertThat(channel.asBrand(repair)).isEmpty();
         messages.send();
         assertThat(phone.take()).singleElement().asString().contains("service book");

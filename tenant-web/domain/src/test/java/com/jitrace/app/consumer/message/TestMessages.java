@@ -56,7 +56,7 @@ record TestMessages(TestChannel channel, TestPushService service) implements Aut
     /** Of the newest recall. */
     RecallOwnerCounts reach() {
         return channel.asBrand(() -> APPLICATION
-                        .the(RecallReachService.class)
+                        .the(RecallOwnersReachedService.class)
                         .count(APPLICATION.the(RecallService.class).published().stream()
                                 .mapToLong(RecallService.Published::id)
                                 .max()

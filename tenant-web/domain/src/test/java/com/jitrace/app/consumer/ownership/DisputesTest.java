@@ -10,7 +10,7 @@ import com.jitrace.app.consumer.dispute.DisputeAction;
 import com.jitrace.app.consumer.dispute.DisputeCase;
 import com.jitrace.app.consumer.dispute.DisputeDecisionService;
 import com.jitrace.app.consumer.dispute.DisputeService;
-import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.consumer.verification.VerdictState;
@@ -28,7 +28,7 @@ import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.OwnerSignedStatement;
 import java.time.Duration;
 import java.util.List;
@@ -55,7 +55,7 @@ class DisputesTest {
         TestOrganisation shop = TestOrganisation.partner(APPLICATION, "Quay shop", made.brand());
         long now = APPLICATION.clock().millis();
         AuthorisationService.Scope scope = new AuthorisationService.Scope(
-                Set.of(AuthorisedAct.RECEIVE, AuthorisedAct.SELL, AuthorisedAct.RETURN),
+                Set.of(AuthorisableAct.RECEIVE, AuthorisableAct.SELL, AuthorisableAct.RETURN),
                 Set.of(made.product()),
                 Set.of("DE-HH"),
                 now,
@@ -70,12 +70,13 @@ class DisputesTest {
 
     @Test
     void aCopiedLabelGetsNoCertificateAndTheTrueBottleIsSoldToItsBuyer() {
-        assertThat(cheat.claim(hiddenCode(cheat), "CN-SH", "")).isEqualTo(OwnerRefusal.CONTRADICTS_RECORD.answer());
+        assertThat(cheat.claim(hiddenCode(cheat), "CN-SH", ""))
+                .isEqualTo(OwnerRequestRefusalReason.CONTRADICTS_RECORD.answer());
         assertThat(alerts(buyer)).containsExactly(AlertKind.FAR_REGISTRATION);
         assertThat(buyer.item().verdict().state()).isEqualTo(VerdictState.OPEN);
 
         WINE.sell(bottle);
-        assertThat(cheat.claim()).isEqualTo(OwnerRefusal.CODE_KNOWN.answer());
+        assertThat(cheat.claim()).isEqualTo(OwnerRequestRefusalReason.CODE_KNOWN.answer());
         done(buyer.claimByReceipt(WINE.asShop(buyer::receiptCode)));
 
         assertThat(buyer.owns()).isTrue();
@@ -95,7 +96,7 @@ class DisputesTest {
                         Optional.empty(),
                         cheat.code(),
                         CheckLocation.named("CN-SH"),
-                        new PageVisit("192.0.2.9", "Mozilla/5.0", true));
+                        new CheckVisitorData("192.0.2.9", "Mozilla/5.0", true));
         APPLICATION.deliverEvents();
 
         done(cheat.claim());
@@ -108,21 +109,23 @@ class DisputesTest {
         done(cheat.claim());
         String id = open(buyer);
         assertThat(decide(id, DisputeAction.MARK)).isEqualTo(OwnerRequestResult.of(DisputeAction.MARK));
-        assertThat(decide(id, DisputeAction.MARK)).as("a double click").isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
+        assertThat(decide(id, DisputeAction.MARK))
+                .as("a double click")
+                .isEqualTo(OwnerRequestRefusalReason.NOTHING_TO_DO.answer());
         APPLICATION.settle();
         done(cheat.say(OwnerSignedStatement.Kind.STOLEN));
 
         assertThat(wording().headline()).isEqualTo("Who owns this item is disputed.");
         assertThat(wording().notes())
                 .anyMatch(note -> note.startsWith("The brand disputes this registration and may void it"));
-        assertThat(decide(id, DisputeAction.VOID)).isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
+        assertThat(decide(id, DisputeAction.VOID)).isEqualTo(OwnerRequestRefusalReason.NOTHING_TO_DO.answer());
 
         APPLICATION.clock().move(Duration.ofDays(14));
         done(decide(id, DisputeAction.VOID));
-        assertThat(cheat.claim()).isEqualTo(OwnerRefusal.CODE_KNOWN.answer());
+        assertThat(cheat.claim()).isEqualTo(OwnerRequestRefusalReason.CODE_KNOWN.answer());
         done(decide(id, DisputeAction.ACCEPT));
         WINE.sell(bottle);
-        assertThat(cheat.claim("", "Hamburg")).isEqualTo(OwnerRefusal.HIDDEN_CODE.answer());
+        assertThat(cheat.claim("", "Hamburg")).isEqualTo(OwnerRequestRefusalReason.HIDDEN_CODE.answer());
         done(buyer.claim("", "Hamburg"));
 
         assertThat(buyer.owns()).isTrue();
@@ -131,7 +134,7 @@ class DisputesTest {
         done(buyer.say(OwnerSignedStatement.Kind.RENOUNCE));
         assertThat(buyer.claim("", "Hamburg"))
                 .as("the permission is used up")
-                .isEqualTo(OwnerRefusal.HIDDEN_CODE.answer());
+                .isEqualTo(OwnerRequestRefusalReason.HIDDEN_CODE.answer());
         takeBack();
     }
 
@@ -143,7 +146,7 @@ class DisputesTest {
         assertThat(wording().notes()).noneMatch(note -> note.contains("disputes"));
         done(decide(id, DisputeAction.MARK));
         assertThat(DISPUTING.answer(buyer.item(), cheat.request("dispute", "I admit it")))
-                .isEqualTo(OwnerRefusal.SIGNATURE.answer());
+                .isEqualTo(OwnerRequestRefusalReason.SIGNATURE.answer());
         done(DISPUTING.answer(buyer.item(), buyer.request("dispute", "Receipt 18")));
         assertThat(onFile(cheat).getHolderWords()).isEqualTo("Receipt 18");
         assertThat(buyer.item().verdict().owner().orElseThrow().registration().voidableFrom())
@@ -164,9 +167,9 @@ class DisputesTest {
         OwnerRequestResult<PurchaseReceiptCodeService.ReceiptCode> oldReceipt = WINE.asShop(cheat::receiptCode);
         takeBack();
         assertThat(wording().notes()).anyMatch(note -> note.startsWith("An earlier holder may know"));
-        assertThat(cheat.claim()).isEqualTo(OwnerRefusal.CODE_KNOWN.answer());
+        assertThat(cheat.claim()).isEqualTo(OwnerRequestRefusalReason.CODE_KNOWN.answer());
         WINE.sell(bottle);
-        assertThat(cheat.claimByReceipt(oldReceipt)).isEqualTo(OwnerRefusal.RECEIPT_ENDED.answer());
+        assertThat(cheat.claimByReceipt(oldReceipt)).isEqualTo(OwnerRequestRefusalReason.RECEIPT_ENDED.answer());
 
         done(buyer.claimByReceipt(WINE.asShop(buyer::receiptCode)));
         assertThat(buyer.owns()).isTrue();
@@ -174,19 +177,20 @@ class DisputesTest {
 
     @Test
     void onlyTheSellerGetsAReceiptCodeAndItKeepsOthersWithTheHiddenCodeOut() {
-        assertThat(WINE.asShop(buyer::receiptCode)).isEqualTo(OwnerRefusal.NOT_JUST_SOLD.answer());
+        assertThat(WINE.asShop(buyer::receiptCode)).isEqualTo(OwnerRequestRefusalReason.NOT_JUST_SOLD.answer());
         WINE.sell(bottle);
-        assertThat(WINE.asBrand(buyer::receiptCode)).isEqualTo(OwnerRefusal.NOT_JUST_SOLD.answer());
+        assertThat(WINE.asBrand(buyer::receiptCode)).isEqualTo(OwnerRequestRefusalReason.NOT_JUST_SOLD.answer());
         done(WINE.asShop(buyer::receiptCode));
-        assertThat(cheat.claim()).isEqualTo(OwnerRefusal.RECEIPT_NEEDED.answer());
+        assertThat(cheat.claim()).isEqualTo(OwnerRequestRefusalReason.RECEIPT_NEEDED.answer());
 
         APPLICATION.clock().move(Duration.ofMinutes(31));
-        assertThat(WINE.asShop(buyer::receiptCode)).isEqualTo(OwnerRefusal.NOT_JUST_SOLD.answer());
+        assertThat(WINE.asShop(buyer::receiptCode)).isEqualTo(OwnerRequestRefusalReason.NOT_JUST_SOLD.answer());
     }
 
     @Test
     void theBrandLetsTheBuyerOfDivertedGoodsRegister() {
-        assertThat(buyer.claim(hiddenCode(buyer), "CN-SH", "")).isEqualTo(OwnerRefusal.CONTRADICTS_RECORD.answer());
+        assertThat(buyer.claim(hiddenCode(buyer), "CN-SH", ""))
+                .isEqualTo(OwnerRequestRefusalReason.CONTRADICTS_RECORD.answer());
         done(decide(open(buyer), DisputeAction.ACCEPT));
         done(buyer.claim("", "CN-SH", ""));
 
@@ -197,9 +201,11 @@ class DisputesTest {
     @Test
     void theHiddenCodeOfAnUnreleasedItemAlertsTheBrand() {
         TestOwner early = TestOwner.of(WINE.code(90));
-        assertThat(early.claim(hiddenCode(buyer), "Hamburg")).isEqualTo(OwnerRefusal.NOT_FOR_SALE.answer());
+        assertThat(early.claim(hiddenCode(buyer), "Hamburg"))
+                .isEqualTo(OwnerRequestRefusalReason.NOT_FOR_SALE.answer());
         assertThat(alerts(early)).isEmpty();
-        assertThat(decide(open(early), DisputeAction.ACCEPT)).isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
+        assertThat(decide(open(early), DisputeAction.ACCEPT))
+                .isEqualTo(OwnerRequestRefusalReason.NOTHING_TO_DO.answer());
         assertThat(alerts(early)).containsExactly(AlertKind.UNRELEASED_REGISTRATION);
     }
 
@@ -207,17 +213,17 @@ class DisputesTest {
     void aDisputeNeedsTheHiddenCodeOrTheItemsOwnBrand() {
         done(cheat.claim());
         assertThat(DISPUTING.open(buyer.item(), "0000000000000", buyer.key(), "Mine"))
-                .isEqualTo(OwnerRefusal.HIDDEN_CODE.answer());
+                .isEqualTo(OwnerRequestRefusalReason.HIDDEN_CODE.answer());
         TestOrganisation rival = TestOrganisation.brand(APPLICATION, "Rival estate");
         assertThat(rival.as(Role.BRAND_ADMIN, () -> DECIDING.open(buyer.code())))
-                .isEqualTo(OwnerRefusal.UNKNOWN_CODE.answer());
+                .isEqualTo(OwnerRequestRefusalReason.UNKNOWN_CODE.answer());
         long before = WINE.asBrand(DECIDING::countOpen);
         done(WINE.asBrand(() -> DECIDING.open(buyer.code())));
         assertThat(WINE.asBrand(DECIDING::countOpen)).isEqualTo(before + 1);
 
         String id = open(buyer);
         assertThat(rival.as(Role.BRAND_ADMIN, () -> DECIDING.decide(id, DisputeAction.MARK)))
-                .isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
+                .isEqualTo(OwnerRequestRefusalReason.NOTHING_TO_DO.answer());
         DISPUTING.eraseWords(buyer.item(), buyer.key());
         assertThat(onFile(buyer).getBuyerWords()).isEmpty();
     }

@@ -18,7 +18,7 @@ import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -85,7 +85,7 @@ class FirstOwnerClaimServiceTest {
         assertThat(new OwnerLostStolenService(APPLICATION.the(OwnerActSubmitter.class), ChainRulesVersion.FIRST)
                         .flag(owned, OwnerSignedStatement.Kind.RENOUNCE, sig))
                 .as("released validators never see the new entry")
-                .isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
+                .isEqualTo(OwnerRequestRefusalReason.NOTHING_TO_DO.answer());
 
         done(buyer.say(OwnerSignedStatement.Kind.RENOUNCE));
         assertThat(buyer.item().verdict().owner()).isEmpty();
@@ -108,10 +108,11 @@ class FirstOwnerClaimServiceTest {
     @Test
     void aWrongHiddenCodeANameAsCityAndAnUnreleasedItemAreRefused() {
         assertThat(buyer.claim(HiddenCodes.of(TestOwner.buyer().item().issued()), ""))
-                .isEqualTo(OwnerRefusal.HIDDEN_CODE.answer());
+                .isEqualTo(OwnerRequestRefusalReason.HIDDEN_CODE.answer());
         assertThat(buyer.claim(HiddenCodes.of(buyer.item().issued()), "call me at home"))
-                .isEqualTo(OwnerRefusal.PLACE.answer());
-        assertThat(new TestOwner(BAGS.code(99), buyer.secret()).claim()).isEqualTo(OwnerRefusal.NOT_FOR_SALE.answer());
+                .isEqualTo(OwnerRequestRefusalReason.PLACE.answer());
+        assertThat(new TestOwner(BAGS.code(99), buyer.secret()).claim())
+                .isEqualTo(OwnerRequestRefusalReason.NOT_FOR_SALE.answer());
         assertThat(buyer.item().verdict().record().waiting()).isEmpty();
     }
 
@@ -130,7 +131,7 @@ class FirstOwnerClaimServiceTest {
         assertThat(all)
                 .extracting(TestOwner::key)
                 .containsOnlyOnce(buyer.item().verdict().owner().orElseThrow().key());
-        assertThat(buyer.claim()).isEqualTo(OwnerRefusal.ALREADY_OWNED.answer());
+        assertThat(buyer.claim()).isEqualTo(OwnerRequestRefusalReason.ALREADY_OWNED.answer());
     }
 
     @Test
@@ -139,7 +140,7 @@ class FirstOwnerClaimServiceTest {
         APPLICATION.settle();
         assertThat(done(buyer.claim())).isEqualTo(1);
         assertThat(buyer.item().verdict().events())
-                .extracting(ItemEvent::act)
+                .extracting(ItemJourneyStep::act)
                 .containsExactly("release", "observe", "claim");
     }
 
@@ -151,7 +152,7 @@ class FirstOwnerClaimServiceTest {
         TestChannel.certified(
                 BAGS.asBrand(() -> movementService.record(new ReturnGoodsCommand(only(buyer), Optional.empty()))));
         BAGS.ship(only(buyer));
-        assertThat(buyer.claim()).isEqualTo(OwnerRefusal.CODE_KNOWN.answer());
+        assertThat(buyer.claim()).isEqualTo(OwnerRequestRefusalReason.CODE_KNOWN.answer());
     }
 
     @Test
@@ -159,9 +160,9 @@ class FirstOwnerClaimServiceTest {
         done(buyer.claim());
         OwnerTextEraser ownerTextEraser = APPLICATION.the(OwnerTextEraser.class);
         assertThat(ownerTextEraser.erase(buyer.item(), buyer.another().request("erase", "")))
-                .isEqualTo(OwnerRefusal.SIGNATURE.answer());
+                .isEqualTo(OwnerRequestRefusalReason.SIGNATURE.answer());
         assertThat(ownerTextEraser.erase(buyer.item(), buyer.request("cancel", "")))
-                .isEqualTo(OwnerRefusal.SIGNATURE.answer());
+                .isEqualTo(OwnerRequestRefusalReason.SIGNATURE.answer());
         done(ownerTextEraser.erase(buyer.item(), buyer.request("erase", "")));
         assertThat(buyer.item().verdict().sale().orElseThrow())
                 .extracting(Verdict.Sale::city, Verdict.Sale::region)
@@ -170,7 +171,7 @@ class FirstOwnerClaimServiceTest {
 
     @Test
     void eachRefusalHasItsSentence() {
-        assertThat(OwnerRefusal.values())
+        assertThat(OwnerRequestRefusalReason.values())
                 .allMatch(reason -> Texts.in(Language.ENGLISH).has("m.refused." + reason));
     }
 
@@ -178,7 +179,7 @@ class FirstOwnerClaimServiceTest {
     void theBuyerErasesTheCityAfterHandingTheItemOn() {
         done(buyer.claim());
         buyer.presentTo(buyer.another());
-        assertThat(erasePurchase(buyer.another())).isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
+        assertThat(erasePurchase(buyer.another())).isEqualTo(OwnerRequestRefusalReason.NOTHING_TO_DO.answer());
         assertThat(buyer.item().verdict().sale().orElseThrow().city()).isEqualTo("Hamburg");
         done(erasePurchase(buyer));
         assertThat(buyer.item().verdict().sale().orElseThrow().city()).isEmpty();

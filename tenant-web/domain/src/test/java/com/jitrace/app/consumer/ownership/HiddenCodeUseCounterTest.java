@@ -5,7 +5,7 @@ import static com.jitrace.app.consumer.ownership.TestOwner.BAGS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
-import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.scananalysis.ScoreCause;
 import com.jitrace.app.consumer.scananalysis.SuspicionScore;
 import com.jitrace.app.goods.code.HiddenCodes;
@@ -54,7 +54,7 @@ class HiddenCodeUseCounterTest {
                         person.item(),
                         typed,
                         person.key(),
-                        new PageVisit("127.0." + network + ".1", "Mozilla/5.0", true));
+                        new CheckVisitorData("127.0." + network + ".1", "Mozilla/5.0", true));
         APPLICATION.deliverEvents();
     }
 

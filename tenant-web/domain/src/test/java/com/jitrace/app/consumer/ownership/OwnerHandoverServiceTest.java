@@ -33,7 +33,7 @@ class OwnerHandoverServiceTest {
         done(HANDING.invite(seller.item(), deal.request(), ""));
         done(HANDING.accept(seller.item(), deal.invite(), deal.acceptance()));
         assertThat(HANDING.accept(seller.item(), deal.invite(), copied.acceptance()))
-                .isEqualTo(OwnerRefusal.OFFER_TAKEN.answer());
+                .isEqualTo(OwnerRequestRefusalReason.OFFER_TAKEN.answer());
         assertThat(seller.owns()).isTrue();
 
         done(HANDING.handOver(
@@ -42,7 +42,8 @@ class OwnerHandoverServiceTest {
                 buyer.key(),
                 deal.transfer().offer().sig()));
         assertThat(buyer.owns()).isTrue();
-        assertThat(seller.say(OwnerSignedStatement.Kind.STOLEN)).isEqualTo(OwnerRefusal.SIGNATURE.answer());
+        assertThat(seller.say(OwnerSignedStatement.Kind.STOLEN))
+                .isEqualTo(OwnerRequestRefusalReason.SIGNATURE.answer());
     }
 
     @Test
@@ -78,10 +79,10 @@ class OwnerHandoverServiceTest {
         done(HANDING.invite(
                 seller.item(), deal.request(), deal.transfer().offer().sig()));
         assertThat(HANDING.cancel(seller.item(), seller.request("cancel", "")))
-                .isEqualTo(OwnerRefusal.PRESENT_OPEN.answer());
+                .isEqualTo(OwnerRequestRefusalReason.PRESENT_OPEN.answer());
         done(seller.say(OwnerSignedStatement.Kind.WITHDRAW));
         assertThat(HANDING.accept(seller.item(), deal.invite(), deal.acceptance()))
-                .isEqualTo(OwnerRefusal.OFFER_ENDED.answer());
+                .isEqualTo(OwnerRequestRefusalReason.OFFER_ENDED.answer());
     }
 
     @Test
@@ -89,7 +90,7 @@ class OwnerHandoverServiceTest {
         done(seller.say(OwnerSignedStatement.Kind.STOLEN));
         assertThat(seller.item().verdict().state()).isEqualTo(VerdictState.STOLEN);
         assertThat(HANDING.invite(seller.item(), seller.request("offer", invite.key()), ""))
-                .isEqualTo(OwnerRefusal.STOLEN.answer());
+                .isEqualTo(OwnerRequestRefusalReason.STOLEN.answer());
         done(seller.say(OwnerSignedStatement.Kind.FOUND));
         assertThat(seller.item().verdict().state()).isEqualTo(VerdictState.SOLD);
     }
@@ -99,7 +100,8 @@ class OwnerHandoverServiceTest {
         for (int i = 0; i < OwnerActSubmitter.ACTS_A_DAY_MAX; i++) {
             done(seller.say(OwnerSignedStatement.Kind.WITHDRAW));
         }
-        assertThat(seller.say(OwnerSignedStatement.Kind.WITHDRAW)).isEqualTo(OwnerRefusal.TOO_OFTEN.answer());
+        assertThat(seller.say(OwnerSignedStatement.Kind.WITHDRAW))
+                .isEqualTo(OwnerRequestRefusalReason.TOO_OFTEN.answer());
         done(seller.say(OwnerSignedStatement.Kind.STOLEN));
     }
 

@@ -71,7 +71,7 @@ class OwnerKeyRecoveryServiceTest {
         assertThat(onFile().getWords()).isEmpty();
         assertThat(new VerdictWording(next.item().verdict(), Texts.in(Language.ENGLISH)).notes())
                 .anyMatch(note -> note.startsWith("A new key is announced"));
-        assertThat(finish()).isEqualTo(OwnerRefusal.RECOVERY_NOT_DUE.answer());
+        assertThat(finish()).isEqualTo(OwnerRequestRefusalReason.RECOVERY_NOT_DUE.answer());
 
         APPLICATION.clock().move(Duration.ofDays(14));
         assertThat(done(ownerKeyRecoveryService.follow(next.item(), next.key())))
@@ -93,14 +93,14 @@ class OwnerKeyRecoveryServiceTest {
     @Test
     void itNeedsTheHiddenCodeAndTheItemsOwnBrand() {
         assertThat(ownerKeyRecoveryService.ask(next.item(), "0".repeat(13), next.key(), "mine"))
-                .isEqualTo(OwnerRefusal.HIDDEN_CODE.answer());
+                .isEqualTo(OwnerRequestRefusalReason.HIDDEN_CODE.answer());
         String id = asked();
         assertThat(BAGS.shop().as(Role.BRAND_ADMIN, () -> ownerKeyRecoveryDecisionService.decide(id, true)))
-                .isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
+                .isEqualTo(OwnerRequestRefusalReason.NOTHING_TO_DO.answer());
         assertThat(done(BAGS.asBrand(() -> ownerKeyRecoveryDecisionService.decide(id, false))))
                 .isEqualTo(OwnerKeyRecoveryCase.Stage.DECLINED);
         assertThat(BAGS.asBrand(() -> ownerKeyRecoveryDecisionService.decide(id, true)))
-                .isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
+                .isEqualTo(OwnerRequestRefusalReason.NOTHING_TO_DO.answer());
     }
 
     @Test
@@ -120,14 +120,14 @@ class OwnerKeyRecoveryServiceTest {
                 .getId();
         TestOrganisation operators = TestOrganisation.operator(APPLICATION);
         assertThat(operators.as(Role.OPERATOR, () -> ownerKeyRecoveryDecisionService.decide(id, true)))
-                .isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
+                .isEqualTo(OwnerRequestRefusalReason.NOTHING_TO_DO.answer());
 
         made.asBrand(() -> APPLICATION.the(OrganisationClosureService.class).announce(brand.name()));
         APPLICATION.clock().move(Duration.ofDays(30));
         APPLICATION.the(OrganisationCloser.class).round();
         for (int time = 0; time < 2; time++) {
             assertThat(operators.as(Role.OPERATOR, () -> ownerKeyRecoveryDecisionService.decide(id, true)))
-                    .isEqualTo(OwnerRefusal.SECOND_OPERATOR.answer());
+                    .isEqualTo(OwnerRequestRefusalReason.SECOND_OPERATOR.answer());
         }
         AccountService accountService = APPLICATION.the(AccountService.class);
         accountService.open(operators.id(), "second@heirs", "Second", "a password of a test", Set.of(Role.OPERATOR));
@@ -164,7 +164,7 @@ class OwnerKeyRecoveryServiceTest {
                 .getId();
         assertThat(TestOrganisation.operator(APPLICATION)
                         .as(Role.OPERATOR, () -> ownerKeyRecoveryDecisionService.decide(id, true)))
-                .isEqualTo(OwnerRefusal.SECOND_OPERATOR.answer());
+                .isEqualTo(OwnerRequestRefusalReason.SECOND_OPERATOR.answer());
     }
 
     @Test

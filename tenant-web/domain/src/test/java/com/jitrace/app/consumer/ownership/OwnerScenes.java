@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.OwnerClaimStatement;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.merkle.DomainSeparationTag;
@@ -33,7 +33,7 @@ public final class OwnerScenes {
         List<Statement> claims = new ArrayList<>();
         for (int index : indices) {
             TestOwner owner = TestOwner.of(channel.code(index));
-            ItemName item = new ItemName(channel.ref(), index);
+            ItemReference item = new ItemReference(channel.ref(), index);
             owners.add(owner);
             claims.add(new OwnerClaimStatement(
                     item,

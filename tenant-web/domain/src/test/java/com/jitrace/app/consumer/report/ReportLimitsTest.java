@@ -42,7 +42,7 @@ class ReportLimitsTest {
         assertThat(brand.as(
                                 Role.BRAND_USER,
                                 () -> problemReportHandlingService
-                                        .page(ReportFilter.ALL, ListQuery.FIRST_PAGE)
+                                        .page(ProblemReportFilter.ALL, ListQuery.FIRST_PAGE)
                                         .rows())
                         .getFirst()
                         .id())
@@ -70,7 +70,8 @@ class ReportLimitsTest {
                 find(old).id());
         runDueChore();
         for (String token : List.of(withdrawn, old)) {
-            assertThat(find(token).words()).isEqualTo(new ReportDescription(ReportKind.COPIED, "", "", "DE-HH", ""));
+            assertThat(find(token).words())
+                    .isEqualTo(new ProblemReportDescription(ProblemReportKind.COPIED, "", "", "DE-HH", ""));
             assertThat(find(token).contact()).isEmpty();
         }
         assertThat(databases.of(
@@ -111,7 +112,7 @@ class ReportLimitsTest {
     private ProblemReportService.Outcome report(int item, List<byte[]> photos) {
         return problemReportService.report(
                 subject(item),
-                new ReportDescription(ReportKind.COPIED, "Twice", "Market", "DE-HH", "Hamburg"),
+                new ProblemReportDescription(ProblemReportKind.COPIED, "Twice", "Market", "DE-HH", "Hamburg"),
                 photos,
                 new ReportedVerdict("en", "{}", new byte[0]));
     }

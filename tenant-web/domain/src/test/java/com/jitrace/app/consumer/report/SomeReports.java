@@ -16,11 +16,11 @@ public final class SomeReports {
     private SomeReports() {}
 
     public static ReportWithAttachments file(
-            ReportDescription words, Optional<ReportedVerdict> answered, List<byte[]> jpegs, String answer) {
+            ProblemReportDescription words, Optional<ReportedVerdict> answered, List<byte[]> jpegs, String answer) {
         ProblemReport report = new ProblemReport(
                 new ProblemReport.Names("0".repeat(32), "0".repeat(64), "K7M2PQ9XYZ"), SUBJECT, words, REPORTED_AT);
         if (!answer.isEmpty()) {
-            report.become(ReportStatus.CLOSED, answer, REPORTED_AT + LATER_MILLIS);
+            report.become(ProblemReportStatus.CLOSED, answer, REPORTED_AT + LATER_MILLIS);
         }
         return new ReportWithAttachments(
                 report,

@@ -2,9 +2,9 @@ package com.jitrace.app.consumer.reportpdf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.consumer.report.ProblemReportDescription;
+import com.jitrace.app.consumer.report.ProblemReportKind;
 import com.jitrace.app.consumer.report.ProblemReportService;
-import com.jitrace.app.consumer.report.ReportDescription;
-import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.SomeReports;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.testing.FullSlots;
@@ -33,7 +33,7 @@ class ProblemReportPdfServiceTest {
                 .the(ProblemReportService.class)
                 .report(
                         SomeReports.SUBJECT,
-                        new ReportDescription(ReportKind.DIFFERS, "torn seal", "", "", ""),
+                        new ProblemReportDescription(ProblemReportKind.DIFFERS, "torn seal", "", "", ""),
                         List.of(),
                         seen.answered());
         String token = ((ProblemReportService.Reported) outcome).token();

@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.scananalysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.channel.flow.ChannelFilter;
+import com.jitrace.app.channel.flow.ChannelMapFilter;
 import com.jitrace.app.channel.flow.ChannelViewService;
 import com.jitrace.app.channel.flow.PartnerDiversionRank;
 import com.jitrace.app.geo.AreaHierarchy;
@@ -34,7 +34,7 @@ class ChannelSumsTest {
     private static final Databases DATABASES = APPLICATION.the(Databases.class);
     private static final ChannelViewService CHANNELS = APPLICATION.the(ChannelViewService.class);
     private static final List<String> CITIES = List.of("CN-4403", "CN-4401", "CN-3301", "CN-SC", "FR-GES", "IT-25", "");
-    private static final List<Integer> PERIODS = List.of(1, 7, 33, 64, 90, ChannelFilter.DAYS_MAX);
+    private static final List<Integer> PERIODS = List.of(1, 7, 33, 64, 90, ChannelMapFilter.DAYS_MAX);
     private static final int PARTNERS = 9;
     private static final int LEADERS = 2;
 
@@ -54,12 +54,12 @@ class ChannelSumsTest {
 
         DATABASES.inTransaction(brand.id(), () -> {
             APPLICATION
-                    .the(SightingRepository.Factory.class)
+                    .the(CheckSightingRepository.Factory.class)
                     .create(Sql.of("item_index % 5 = 0"))
                     .with(CheckConcern.OUTSIDE)
                     .changeTo(CheckConcern.LOST);
             APPLICATION
-                    .the(SightingRepository.Factory.class)
+                    .the(CheckSightingRepository.Factory.class)
                     .create(Sql.of("item_index % 7 = 0 AND place = 'IT-25'"))
                     .delete();
             return true;
@@ -76,7 +76,8 @@ class ChannelSumsTest {
         assertThat(brand.as(Role.BRAND_USER, () -> CHANNELS.outside(all(1))).items())
                 .isGreaterThan(12_000);
 
-        while (!DATABASES.inTransaction(brand.id(), APPLICATION.the(ChannelSumRepository.Factory.class)::addPortion)) {
+        while (!DATABASES.inTransaction(
+                brand.id(), APPLICATION.the(ChannelMapTotalsRepository.Factory.class)::addPortion)) {
             store(10, 20);
         }
 
@@ -174,7 +175,7 @@ class ChannelSumsTest {
     }
 
     private void store(List<CountedCheck> checks) {
-        APPLICATION.the(CheckWriter.class).store(brand.id(), checks);
+        APPLICATION.the(ConsumerCheckRecorder.class).store(brand.id(), checks);
     }
 
     private static CountedCheck later(CountedCheck first, CheckCountIncrement addition, String area) {
@@ -205,15 +206,15 @@ class ChannelSumsTest {
     private void assertSumsAreRight() {
         assertThat(usesSums()).isTrue();
         List<Object> fromSums = everyPeriod(filter -> CHANNELS.leaders(filter, LEADERS));
-        setStage(ChannelSumRepository.Stage.CHECKS);
+        setStage(ChannelMapTotalsRepository.Stage.CHECKS);
         List<Object> counted = everyPeriod(
                 filter -> CHANNELS.partners(filter).stream().limit(LEADERS).toList());
-        setStage(ChannelSumRepository.Stage.COMPLETE);
+        setStage(ChannelMapTotalsRepository.Stage.COMPLETE);
         assertThat(fromSums).containsExactlyElementsOf(counted);
         assertThat(brand.as(Role.BRAND_USER, () -> CHANNELS.cityFlows(all(90)))).isNotEmpty();
     }
 
-    private List<Object> everyPeriod(Function<ChannelFilter, List<PartnerDiversionRank>> leaders) {
+    private List<Object> everyPeriod(Function<ChannelMapFilter, List<PartnerDiversionRank>> leaders) {
         return brand.as(
                 Role.BRAND_USER,
                 () -> PERIODS.stream()
@@ -229,7 +230,7 @@ class ChannelSumsTest {
                         .toList());
     }
 
-    private void setStage(ChannelSumRepository.Stage stage) {
+    private void setStage(ChannelMapTotalsRepository.Stage stage) {
         DATABASES.of(brand.id(), Sql.of("UPDATE channel_sum_progress SET stage = ?", stage.name())::update);
     }
 
@@ -237,13 +238,13 @@ class ChannelSumsTest {
         return DATABASES.inTransaction(
                 brand.id(),
                 () -> APPLICATION
-                        .the(ChannelSumQueries.Factory.class)
+                        .the(ChannelMapTotalQueries.Factory.class)
                         .ifUsable(today(), today())
                         .isPresent());
     }
 
-    private static ChannelFilter all(int days) {
-        return new ChannelFilter(days, "", "", "");
+    private static ChannelMapFilter all(int days) {
+        return new ChannelMapFilter(days, "", "", "");
     }
 
     private static long today() {

@@ -20,7 +20,7 @@ class CheckedItemCacheTest {
     private final CheckedItemCache checkedItemCache = new CheckedItemCache(
             APPLICATION.the(QueryCache.class),
             APPLICATION.the(CheckHistoryRepository.class),
-            APPLICATION.the(FirstCheckRepository.class));
+            APPLICATION.the(NewlyCheckedItemLogRepository.class));
 
     @Test
     void historiesFromBeforeAndAfterThePageWasReadAreFound() {
@@ -39,12 +39,12 @@ class CheckedItemCacheTest {
     void aNodeThatHasMissedAPartOfTheLogReadsItsPagesAgain() {
         assertThat(markOf("BBBBB", 0)).isEqualTo(CodeCopyMark.NONE);
 
-        mark("BBBBB", 0, FirstCheckRepository.KEPT_ROWS + 2);
+        mark("BBBBB", 0, NewlyCheckedItemLogRepository.KEPT_ROWS + 2);
 
         assertThat(markOf("BBBBB", 0)).isEqualTo(CodeCopyMark.COPIED);
         assertThat(markOf("BBBBB", 1)).isEqualTo(CodeCopyMark.COPIED);
         assertThat(databases.<Long>read(BRAND, Sql.of("SELECT COUNT(*) FROM first_check WHERE number > 0")::number))
-                .isEqualTo(FirstCheckRepository.KEPT_ROWS);
+                .isEqualTo(NewlyCheckedItemLogRepository.KEPT_ROWS);
     }
 
     private void mark(String ref, int first, int count) {

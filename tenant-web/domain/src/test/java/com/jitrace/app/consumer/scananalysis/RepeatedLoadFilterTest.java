@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class RepeatedLoadFilterTest {
     private static final String ITEM = "7F3KQ/12";
     private static final long DAY = 20_000;
-    private static final PageVisit PHONE = new PageVisit("192.0.2.10", "Mozilla/5.0 (phone)", true);
+    private static final CheckVisitorData PHONE = new CheckVisitorData("192.0.2.10", "Mozilla/5.0 (phone)", true);
 
     private final RepeatedLoadFilter devices = new RepeatedLoadFilter(new Random(1));
 
@@ -35,13 +35,15 @@ class RepeatedLoadFilterTest {
     @Test
     void anotherAddressInTheSamePrefixIsTheSameDeviceAndAnotherItemIsAnotherCheck() {
         assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.NONE)).isPresent();
-        assertThat(devices.visit(DAY, ITEM, new PageVisit("192.0.2.99", PHONE.userAgent(), true), CheckLocation.NONE))
+        assertThat(devices.visit(
+                        DAY, ITEM, new CheckVisitorData("192.0.2.99", PHONE.userAgent(), true), CheckLocation.NONE))
                 .isEmpty();
         assertThat(devices.visit(DAY, "7F3KQ/13", PHONE, CheckLocation.NONE)).isPresent();
-        assertThat(devices.visit(DAY, ITEM, new PageVisit("2001:db8::1", PHONE.userAgent(), true), CheckLocation.NONE))
+        assertThat(devices.visit(
+                        DAY, ITEM, new CheckVisitorData("2001:db8::1", PHONE.userAgent(), true), CheckLocation.NONE))
                 .isPresent();
         assertThat(devices.visit(
-                        DAY, ITEM, new PageVisit("2001:db8::ffff", PHONE.userAgent(), true), CheckLocation.NONE))
+                        DAY, ITEM, new CheckVisitorData("2001:db8::ffff", PHONE.userAgent(), true), CheckLocation.NONE))
                 .isEmpty();
     }
 
@@ -71,7 +73,7 @@ class RepeatedLoadFilterTest {
     @Test
     void theSubnetsOfOneIpv6NetworkShareItsTwoChecks() {
         assertThat(IntStream.range(0, 256)
-                        .mapToObj(i -> new PageVisit("2001:db8:1:" + i + "::1", "Mozilla/5.0 (" + i + ")", true))
+                        .mapToObj(i -> new CheckVisitorData("2001:db8:1:" + i + "::1", "Mozilla/5.0 (" + i + ")", true))
                         .flatMap(visit -> devices.visit(DAY, ITEM, visit, CheckLocation.NONE).stream()))
                 .hasSize(2);
     }
@@ -82,7 +84,7 @@ class RepeatedLoadFilterTest {
                 .mapToObj(i -> devices.visit(
                         DAY,
                         ITEM,
-                        new PageVisit("192.0.2." + i, "Mozilla/5.0 (" + i + ")", true),
+                        new CheckVisitorData("192.0.2." + i, "Mozilla/5.0 (" + i + ")", true),
                         CheckLocation.named(i % 2 == 0 ? "DE-HH" : "FR-IDF")))
                 .flatMap(Optional::stream)
                 .toList();

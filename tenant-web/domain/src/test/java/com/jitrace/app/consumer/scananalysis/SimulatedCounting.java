@@ -12,12 +12,12 @@ public final class SimulatedCounting {
 
     private final CheckCountWorker checkCountWorker;
 
-    public SimulatedCounting(CheckWriter checkWriter, long epochDay) {
+    public SimulatedCounting(ConsumerCheckRecorder consumerCheckRecorder, long epochDay) {
         Clock clock = Clock.fixed(Instant.EPOCH.plus(Duration.ofDays(epochDay)), ZoneOffset.UTC);
-        checkCountWorker = new CheckCountWorker(checkWriter, clock, new SplittableRandom(epochDay));
+        checkCountWorker = new CheckCountWorker(consumerCheckRecorder, clock, new SplittableRandom(epochDay));
     }
 
-    public void count(CheckedItem item, PageVisit visit, CheckLocation location) {
+    public void count(CheckedItem item, CheckVisitorData visit, CheckLocation location) {
         checkCountWorker.count(item, visit, location);
     }
 

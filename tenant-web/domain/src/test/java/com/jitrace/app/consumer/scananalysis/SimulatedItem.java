@@ -62,7 +62,7 @@ final class SimulatedItem {
         for (PageView view :
                 views.stream().sorted(Comparator.comparingDouble(PageView::day)).toList()) {
             long day = 20_000 + (long) Math.floor(view.day());
-            PageVisit visit = new PageVisit(address(view), "browser " + view.browser(), true);
+            CheckVisitorData visit = new CheckVisitorData(address(view), "browser " + view.browser(), true);
             for (CheckCountIncrement addition : additions(devices, day, view, visit)) {
                 history = history.plus(
                         new CountedCheck(view.day() < 0 ? UNRELEASED : RELEASED, day, addition, "", visit.source()),
@@ -93,7 +93,7 @@ final class SimulatedItem {
     }
 
     private static List<CheckCountIncrement> additions(
-            RepeatedLoadFilter devices, long day, PageView view, PageVisit visit) {
+            RepeatedLoadFilter devices, long day, PageView view, CheckVisitorData visit) {
         List<CheckCountIncrement> all = new ArrayList<>();
         devices.visit(day, "item", visit, CheckLocation.NONE).ifPresent(all::add);
         if (view.region() != NO_REGION) {

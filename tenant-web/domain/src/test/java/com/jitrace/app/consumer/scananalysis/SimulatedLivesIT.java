@@ -166,7 +166,8 @@ class SimulatedLivesIT {
                 if (!sighting.abroad()) {
                     there.add(sighting.item());
                 }
-                LotSightingCounts lot = new LotSightingCounts(placed.size(), outside.size(), abroad.size(), 0, 0, 0);
+                PartnerLotDiversionCounts lot =
+                        new PartnerLotDiversionCounts(placed.size(), outside.size(), abroad.size(), 0, 0, 0);
                 DestinationCheckShare share = new DestinationCheckShare(there.size(), placed.size());
                 if (lot.isDiverted(AlertThresholds.DEFAULT)
                         || (share.reaches(AlertThresholds.DEFAULT)

@@ -94,7 +94,7 @@ class SuspicionScoreTest {
                 devices.visit(
                                 DAY + day,
                                 "item",
-                                new PageVisit("192.0.2." + i % 250, "browser " + i % 20, true),
+                                new CheckVisitorData("192.0.2." + i % 250, "browser " + i % 20, true),
                                 CheckLocation.named("R-" + (day + i)))
                         .ifPresent(addition -> add(today, addition));
             }

@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.verification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.SellGoodsCommand;
@@ -66,7 +66,7 @@ class EverydayCostTest {
                         Optional.empty(),
                         channel.code(item),
                         CheckLocation.NONE,
-                        new PageVisit("127.0.0.1", "Mozilla/5.0", true)));
+                        new CheckVisitorData("127.0.0.1", "Mozilla/5.0", true)));
         return application.count(application::deliverEvents).statements();
     }
 

@@ -6,7 +6,7 @@ import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.EventPlace;
 import com.jitrace.chain.entry.IndexRanges;
-import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackGoodsStatement;
 import com.jitrace.chain.entry.PackingStatement;
 import com.jitrace.chain.entry.RecallScope;
 import com.jitrace.chain.entry.RecallStatement;
@@ -48,8 +48,8 @@ class PendingStatementFinderTest {
                         new ReceiveStatement(EventGoods.unit(UNIT), EventDetails.none()),
                         new ReceiveStatement(EventGoods.unit("d".repeat(32)), EventDetails.none()))))
                 .containsExactly("receive");
-        assertThat(item.among(List.of(
-                        new PackStatement("e".repeat(32), PackingStatement.Contents.of(UNIT), EventDetails.none()))))
+        assertThat(item.among(List.of(new PackGoodsStatement(
+                        "e".repeat(32), PackingStatement.Contents.of(UNIT), EventDetails.none()))))
                 .containsExactly("pack");
     }
 

@@ -9,7 +9,7 @@ import com.jitrace.app.governance.territory.PartnerTerritory;
 import com.jitrace.app.governance.territory.TerritoryDecision;
 import com.jitrace.app.sync.readmodel.AuthorisationIndex;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -208,8 +208,9 @@ class SalesTerritoryFinderTest {
     }
 
     private Verdict.Step step(int on, String act, String author, String to, String region, String city) {
-        ItemEvent event = new ItemEvent(new ItemEvent.Id(journey.size(), 0), "7F3KQ", 0, 0, act, author, to)
-                .at(new ItemEvent.Circumstances(0, "CN", region, ""), 1, day(on));
+        ItemJourneyStep event = new ItemJourneyStep(
+                        new ItemJourneyStep.Id(journey.size(), 0), "7F3KQ", 0, 0, act, author, to)
+                .at(new ItemJourneyStep.Circumstances(0, "CN", region, ""), 1, day(on));
         return new Verdict.Step(event, city, author.equals("brand"), LocalDate.ofEpochDay(on));
     }
 

@@ -8,9 +8,9 @@ import com.jitrace.app.channel.alert.AlertRaisedEvent;
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
-import com.jitrace.app.consumer.scananalysis.CheckWriter;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
-import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.ConsumerCheckRecorder;
 import com.jitrace.app.consumer.scananalysis.SimulatedCounting;
 import com.jitrace.app.consumer.unsealing.SealStatus;
 import com.jitrace.app.goods.mark.GoodsMarkKind;
@@ -18,7 +18,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
@@ -99,7 +99,8 @@ class SimulatedCityQuarterIT {
 
     /** A bottle's next scan of the day waits until its last one is stored. */
     private void live(int day, List<SimulatedDealers.Scan> scans) throws InterruptedException {
-        SimulatedCounting counting = new SimulatedCounting(APPLICATION.the(CheckWriter.class), firstDay + day);
+        SimulatedCounting counting =
+                new SimulatedCounting(APPLICATION.the(ConsumerCheckRecorder.class), firstDay + day);
         Map<SimulatedDealers.Bottle, Integer> turns = new HashMap<>();
         for (List<SimulatedDealers.Scan> turn : scans.stream()
                 .collect(Collectors.groupingBy(
@@ -130,7 +131,7 @@ class SimulatedCityQuarterIT {
                         facts.status(),
                         0,
                         facts.way()),
-                new PageVisit(scan.address(), "Mozilla/5.0 (phone)", true),
+                new CheckVisitorData(scan.address(), "Mozilla/5.0 (phone)", true),
                 scan.location());
     }
 
@@ -143,8 +144,8 @@ class SimulatedCityQuarterIT {
         ItemState state =
                 ItemState.UNTOLD.withStatus(ItemState.RELEASED).withCustody(new ItemState.Custody("brand", dealer, ""));
         List<Verdict.Step> journey = List.of(new Verdict.Step(
-                new ItemEvent(new ItemEvent.Id(1, 0), bottle.ref(), 0, 0, "ship", "brand", dealer)
-                        .at(new ItemEvent.Circumstances(0, "CN", DISTILLERY, ""), 1, shipped),
+                new ItemJourneyStep(new ItemJourneyStep.Id(1, 0), bottle.ref(), 0, 0, "ship", "brand", dealer)
+                        .at(new ItemJourneyStep.Circumstances(0, "CN", DISTILLERY, ""), 1, shipped),
                 "",
                 true,
                 LocalDate.EPOCH));

@@ -11,23 +11,23 @@ import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.consumer.scananalysis.CheckCountIncrement;
 import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
-import com.jitrace.app.consumer.scananalysis.CheckWriter;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
+import com.jitrace.app.consumer.scananalysis.ConsumerCheckRecorder;
 import com.jitrace.app.consumer.scananalysis.CountedCheck;
 import com.jitrace.app.consumer.unsealing.SealStatus;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.goods.mark.GoodsMarkDetails;
 import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.mark.GoodsMarkedEvent;
-import com.jitrace.app.goods.mark.MarkedGoods;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
@@ -123,7 +123,7 @@ class SimulatedQuarterIT {
                         scan -> turns.merge(scan.item(), 1, Integer::sum), TreeMap::new, Collectors.toList()))
                 .values()) {
             APPLICATION
-                    .the(CheckWriter.class)
+                    .the(ConsumerCheckRecorder.class)
                     .store(
                             brand.id(),
                             databases.readOnly(
@@ -141,7 +141,7 @@ class SimulatedQuarterIT {
             return APPLICATION
                     .the(GoodsMarkRepository.class)
                     .add(
-                            new MarkedGoods(0, GoodsMarkKind.STOLEN, "", lot.ref(), "", "", 1, 0, 0),
+                            new GoodsMarkDetails(0, GoodsMarkKind.STOLEN, "", lot.ref(), "", "", 1, 0, 0),
                             ItemSet.of(lot.ref(), 0, SimulatedMarket.PALLET_ITEMS - 1));
         }));
     }
@@ -229,8 +229,8 @@ class SimulatedQuarterIT {
 
     private static Verdict.Step step(String act, String region) {
         return new Verdict.Step(
-                new ItemEvent(new ItemEvent.Id(1, 0), "", 0, 0, act, "", "")
-                        .at(new ItemEvent.Circumstances(0, AreaHierarchy.country(region), region, ""), 1, 1),
+                new ItemJourneyStep(new ItemJourneyStep.Id(1, 0), "", 0, 0, act, "", "")
+                        .at(new ItemJourneyStep.Circumstances(0, AreaHierarchy.country(region), region, ""), 1, 1),
                 "",
                 true,
                 LocalDate.EPOCH);

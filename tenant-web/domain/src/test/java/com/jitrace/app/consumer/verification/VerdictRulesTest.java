@@ -16,7 +16,7 @@ import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.supply.assembly.PublicPartView;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.time.LocalDate;
 import java.util.List;
@@ -353,8 +353,12 @@ class VerdictRulesTest {
     }
 
     private static Verdict.Step step(String act, String region) {
-        ItemEvent event = new ItemEvent(new ItemEvent.Id(1, 0), "7F3KQ", 0, 9, act, "p", "")
-                .at(new ItemEvent.Circumstances(0, region.isEmpty() ? "" : region.substring(0, 2), region, ""), 1, 1);
+        ItemJourneyStep event = new ItemJourneyStep(new ItemJourneyStep.Id(1, 0), "7F3KQ", 0, 9, act, "p", "")
+                .at(
+                        new ItemJourneyStep.Circumstances(
+                                0, region.isEmpty() ? "" : region.substring(0, 2), region, ""),
+                        1,
+                        1);
         return new Verdict.Step(event, "", true, LocalDate.EPOCH);
     }
 }

@@ -3,8 +3,8 @@ package com.jitrace.app.consumer.verification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.scananalysis.CodeCopyMark;
-import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.SellGoodsCommand;
@@ -102,7 +102,7 @@ class VerdictServiceTest {
                         Optional.empty(),
                         BOTTLES.code(item),
                         CheckLocation.named(region),
-                        new PageVisit("127.0." + person + ".1", "Mozilla/5.0", true));
+                        new CheckVisitorData("127.0." + person + ".1", "Mozilla/5.0", true));
         APPLICATION.deliverEvents();
         return new VerdictWording(verdict, Texts.in(Language.ENGLISH));
     }

@@ -15,7 +15,7 @@ import com.jitrace.app.organisation.notification.Notifier;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.quality.FaultSeverity;
-import com.jitrace.app.supply.quality.NoticeReceivedEvent;
+import com.jitrace.app.supply.quality.QualityNoticeReceivedEvent;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.text.Language;
@@ -165,10 +165,10 @@ class SendingToChatsTest {
         APPLICATION.the(Databases.class).inTransaction(BRAND.id(), () -> {
             APPLICATION
                     .the(EventPublisher.class)
-                    .publish(new NoticeReceivedEvent("a".repeat(32), "Kugel", "L9", FaultSeverity.CRITICAL));
+                    .publish(new QualityNoticeReceivedEvent("a".repeat(32), "Kugel", "L9", FaultSeverity.CRITICAL));
             APPLICATION
                     .the(EventPublisher.class)
-                    .publish(new NoticeReceivedEvent("b".repeat(32), "Kugel", "L10", null));
+                    .publish(new QualityNoticeReceivedEvent("b".repeat(32), "Kugel", "L10", null));
             return true;
         });
         APPLICATION.deliverEvents();

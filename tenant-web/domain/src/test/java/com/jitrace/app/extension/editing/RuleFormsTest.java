@@ -44,7 +44,7 @@ class RuleFormsTest {
             item.expires    | 2027年3月1日        | 2027-03-01
             """)
     void aTypedValueIsReadAndShownAgain(String name, String typed, String shown) {
-        RuleWording wording = new RuleWording(FILE, Texts.in(Language.ENGLISH));
+        PackRuleWording wording = new PackRuleWording(FILE, Texts.in(Language.ENGLISH));
         Fact fact = wording.facts().find(name).orElseThrow();
 
         assertThat(wording.operand(fact, new RuleOperandReader(wording).read(fact, typed)))
@@ -55,7 +55,7 @@ class RuleFormsTest {
     void eachRowAndEachFaultHasWordsInBothLanguages() {
         for (Language language : Language.CONSOLE) {
             Texts texts = Texts.in(language);
-            RuleWording wording = new RuleWording(FILE, texts);
+            PackRuleWording wording = new PackRuleWording(FILE, texts);
             for (Fact fact : wording.facts().all()) {
                 Stream.of(Operator.values()).filter(fact.type()::allows).forEach(operator -> {
                     List<Condition> rows = Stream.concat(

@@ -19,7 +19,7 @@ class ProductDataTest {
             List.of("ab".repeat(32)),
             List.of("A crown is embossed on the cap"),
             List.of(new ProductData.Vendor("Nordlicht", "DE-HH", "Hamburg", "https://nordlicht.example")),
-            List.of(new BrandLink("pip", "zh-CN", "关于此酒", "https://helan.example/red")),
+            List.of(new ProductWebLink("pip", "zh-CN", "关于此酒", "https://helan.example/red")),
             List.of(
                     new ProductMediaLink("cd".repeat(32), "application/pdf", 120_000, "Serving", "en"),
                     new ProductMediaLink("ef".repeat(32), "video/webm", 4_200_000, "开瓶", "zh-CN")),
@@ -79,14 +79,15 @@ class ProductDataTest {
 
     @Test
     void aFurtherLinkHasATypeOfTheListALanguageATitleAndAnHttpsAddress() {
-        assertThatThrownBy(() -> new BrandLink("handledBy", "en", "x", "https://a.example/"))
+        assertThatThrownBy(() -> new ProductWebLink("handledBy", "en", "x", "https://a.example/"))
                 .hasMessageContaining("type");
-        assertThatThrownBy(() -> new BrandLink("pip", "English", "x", "https://a.example/"))
+        assertThatThrownBy(() -> new ProductWebLink("pip", "English", "x", "https://a.example/"))
                 .hasMessageContaining("language");
-        assertThatThrownBy(() -> new BrandLink("pip", "en", " ", "https://a.example/"))
+        assertThatThrownBy(() -> new ProductWebLink("pip", "en", " ", "https://a.example/"))
                 .hasMessageContaining("title");
         for (String address : List.of("http://a.example/", "https://a.example/\r\nX: y", "https://u@a.example/", "")) {
-            assertThatThrownBy(() -> new BrandLink("pip", "en", "x", address)).hasMessageContaining("https://");
+            assertThatThrownBy(() -> new ProductWebLink("pip", "en", "x", address))
+                    .hasMessageContaining("https://");
         }
     }
 

@@ -36,7 +36,8 @@ class CodeAccessTest {
         assertThat(Modifier.isPublic(BatchCodeGenerator.class.getModifiers())).isFalse();
         assertThat(naming("new BatchCodeGenerator(")).containsExactlyInAnyOrder("CodeIssueJob", "BatchCache");
         assertThat(naming(".unwrapBatchKey(")).containsExactlyInAnyOrder("CodeIssueJob", "BatchCache");
-        assertThat(naming(" BatchCache")).containsExactlyInAnyOrder("CodeLookup", "BatchCache", "CodeRevealService");
+        assertThat(naming(" BatchCache"))
+                .containsExactlyInAnyOrder("CodeLookup", "BatchCache", "ItemCodeAccessService");
         assertThat(SOURCES.get("CodeLookup")).doesNotContainPattern("\\.code\\(\\w|newCodes");
     }
 
@@ -49,20 +50,20 @@ class CodeAccessTest {
         ".openForCustomer(, SupplierItemReader",
         "CodePurpose.RECALL_FILTER, RecalledCodeFinder",
         "CodePurpose.SINGLE_ITEM, PartSourceReader WaitingPartQueries",
-        "CodePurpose.HIDDEN_CODE_SEARCH, HiddenCodeSearchJob",
+        "CodePurpose.HIDDEN_CODE_SEARCH, ItemByHiddenCodeJob",
         "CodePurpose.EVENTS, EpcisEventGenerationTask",
         "CodePurpose.DRAWN_LIST, CodeListWriter PartLabelPrinter",
         "CodePurpose.UNIT_CONTENTS, EpcisGoodsFinder"
     })
     void eachPurposeHasItsCallers(String purpose, String callers) {
         assertThat(naming(purpose))
-                .filteredOn(name -> !name.equals("CodeRevealService"))
+                .filteredOn(name -> !name.equals("ItemCodeAccessService"))
                 .containsExactlyInAnyOrder(callers.split(" "));
     }
 
     @Test
     void allOtherCallersAskForSingleItems() {
-        assertThat(naming("CodeRevealService "))
+        assertThat(naming("ItemCodeAccessService "))
                 .filteredOn(name -> !naming("CodePurpose.").contains(name)
                         && !naming(".openForCustomer(").contains(name))
                 .containsExactlyInAnyOrder(
@@ -72,7 +73,7 @@ class CodeAccessTest {
                         "PassportSubjectFinder",
                         "WorkshopReplacementService",
                         "FirstLabelPreviewService");
-        assertThat(naming("SUPPLIED_ITEMS")).containsExactlyInAnyOrder("CodeRevealService");
+        assertThat(naming("SUPPLIED_ITEMS")).containsExactlyInAnyOrder("ItemCodeAccessService");
         assertThat(naming(".findStored("))
                 .containsExactlyInAnyOrder(
                         "OwnerCertificateService", "DisputeDecisionService", "OwnershipProofService");

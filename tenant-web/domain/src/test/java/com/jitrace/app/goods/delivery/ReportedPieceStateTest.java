@@ -2,7 +2,7 @@ package com.jitrace.app.goods.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.delivery.DeliveryReport.Kind;
+import com.jitrace.app.goods.delivery.DamagedOrMissingGoodsReport.Kind;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -17,7 +17,7 @@ class ReportedPieceStateTest {
 
     @Test
     void missingPiecesAreLookedForUntilTheRecordSaysWhereTheyAre() {
-        DeliveryReport.Subject missing = subject(Kind.MISSING, false);
+        DamagedOrMissingGoodsReport.Subject missing = subject(Kind.MISSING, false);
         assertThat(ReportedPieceState.of(missing, SENT)).isEqualTo(ReportedPieceState.ON_THE_WAY);
         assertThat(ReportedPieceState.of(missing, RECEIVED)).isEqualTo(ReportedPieceState.TURNED_UP);
         assertThat(ReportedPieceState.of(missing, held("winery", ""))).isEqualTo(ReportedPieceState.WITH_SENDER);
@@ -28,7 +28,8 @@ class ReportedPieceStateTest {
 
     @Test
     void damagedPiecesAndThoseOfAReceivedUnitAreAtTheReceiverUntilTheyGoBack() {
-        for (DeliveryReport.Subject subject : List.of(subject(Kind.DAMAGED, false), subject(Kind.MISSING, true))) {
+        for (DamagedOrMissingGoodsReport.Subject subject :
+                List.of(subject(Kind.DAMAGED, false), subject(Kind.MISSING, true))) {
             assertThat(ReportedPieceState.of(subject, RECEIVED)).isEqualTo(ReportedPieceState.AT_RECEIVER);
             assertThat(ReportedPieceState.of(subject, SENT_BACK)).isEqualTo(ReportedPieceState.GOING_BACK);
             assertThat(ReportedPieceState.of(subject, held("winery", ""))).isEqualTo(ReportedPieceState.WITH_SENDER);
@@ -41,7 +42,7 @@ class ReportedPieceStateTest {
     /** Otherwise a report could stay on the home page for ever. */
     @Test
     void everyOpenStateHasAWayOn() {
-        for (DeliveryReport.Subject subject :
+        for (DamagedOrMissingGoodsReport.Subject subject :
                 List.of(subject(Kind.MISSING, false), subject(Kind.MISSING, true), subject(Kind.DAMAGED, false))) {
             for (ItemState now : List.of(SENT, RECEIVED, SENT_BACK)) {
                 ReportedPieceState state = ReportedPieceState.of(subject, now);
@@ -59,7 +60,7 @@ class ReportedPieceStateTest {
 
     @Test
     void whatTheSenderAskedForTheReceiverCanGive() {
-        DeliveryReport.Subject missing = subject(Kind.MISSING, false);
+        DamagedOrMissingGoodsReport.Subject missing = subject(Kind.MISSING, false);
         assertThat(DeliveryDiscrepancyDecision.of(missing, ReportedPieceState.ON_THE_WAY, false, false))
                 .isEmpty();
         assertThat(DeliveryDiscrepancyDecision.of(missing, ReportedPieceState.ON_THE_WAY, false, true))
@@ -72,8 +73,8 @@ class ReportedPieceStateTest {
                         DeliveryDiscrepancyDecision.WRITE_OFF);
     }
 
-    private static DeliveryReport.Subject subject(Kind kind, boolean held) {
-        return new DeliveryReport.Subject(
+    private static DamagedOrMissingGoodsReport.Subject subject(Kind kind, boolean held) {
+        return new DamagedOrMissingGoodsReport.Subject(
                 kind, "winery", "shop", new ItemSet.Stretch("7F3KQ", new ItemStateRun.Span(57, 59)), held);
     }
 

@@ -13,7 +13,7 @@ import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.table.ColumnChoices;
-import com.jitrace.app.table.CsvLine;
+import com.jitrace.app.table.CsvLineWriter;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.MappedTable;
@@ -138,7 +138,7 @@ class MovementImportCheckTest {
 
     @Test
     void noDownloadedCellIsAFormula() {
-        assertThat(CsvLine.of(List.of("=1+1", "+a", "-b", "@c", "d,\"e\"")))
+        assertThat(CsvLineWriter.of(List.of("=1+1", "+a", "-b", "@c", "d,\"e\"")))
                 .isEqualTo("'=1+1,'+a,'-b,'@c,\"d,\"\"e\"\"\"\r\n");
     }
 

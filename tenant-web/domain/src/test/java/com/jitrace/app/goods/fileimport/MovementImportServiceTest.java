@@ -30,7 +30,7 @@ import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.text.Texts;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -198,7 +198,7 @@ class MovementImportServiceTest {
                     .authorise(
                             north.party(wine.brand()),
                             new AuthorisationService.Scope(
-                                    Set.of(AuthorisedAct.RECEIVE),
+                                    Set.of(AuthorisableAct.RECEIVE),
                                     Set.of("*"),
                                     Set.of(country),
                                     now,

@@ -9,8 +9,8 @@ import com.jitrace.app.goods.code.CodeExportService;
 import com.jitrace.app.goods.firstlabel.FirstLabelStatus.Next;
 import com.jitrace.app.goods.label.LabelFormat;
 import com.jitrace.app.goods.printing.PrintOrderService;
+import com.jitrace.app.goods.printing.PrintOrderStepResult;
 import com.jitrace.app.goods.printing.PrintRequest;
-import com.jitrace.app.goods.printing.PrintResult;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
@@ -18,7 +18,7 @@ import com.jitrace.app.organisation.approval.ApprovalHandler;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.approval.SoleApprovalService;
 import com.jitrace.app.organisation.credential.SecretTokens;
-import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.feature.UsedFeatureQueries;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.session.UserSessionStore;
@@ -56,7 +56,7 @@ class FirstLabelStatusTest {
         TestChannel.certified(fresh(firstLabelService::release).orElseThrow());
         String code = fresh(firstLabelPreviewService::show).orElseThrow().link().replaceFirst(".*/", "");
         assertThat(APPLICATION.the(VerdictService.class).verify(code).state()).isEqualTo(VerdictState.OPEN);
-        assertThat(used()).containsExactlyInAnyOrder(Feature.PRODUCTS, Feature.PRINT_ORDERS);
+        assertThat(used()).containsExactlyInAnyOrder(OptionalBrandFeature.PRODUCTS, OptionalBrandFeature.PRINT_ORDERS);
 
         CodeExportService.Asked list = (CodeExportService.Asked)
                 fresh(() -> APPLICATION.the(CodeExportService.class).ask(now().ref(), "csv", 0, 0));
@@ -118,7 +118,7 @@ class FirstLabelStatusTest {
         return APPLICATION.the(FirstLabelProgressService.class).read();
     }
 
-    private Set<Feature> used() {
+    private Set<OptionalBrandFeature> used() {
         return APPLICATION
                 .the(Databases.class)
                 .inTransaction(brand.id(), APPLICATION.the(UsedFeatureQueries.class)::in);
@@ -134,11 +134,13 @@ class FirstLabelStatusTest {
 
     /** Returns the id of the request. */
     private String print(int labels) {
-        PrintResult<PrintOrderService.Ordered> outcome = fresh(() -> APPLICATION
+        PrintOrderStepResult<PrintOrderService.Ordered> outcome = fresh(() -> APPLICATION
                 .the(PrintOrderService.class)
                 .order(new PrintRequest(
                         now().ref(), 0, Optional.of(labels - 1), "", LabelFormat.CSV, Optional.empty(), "", "", "")));
-        return ((PrintResult.Done<PrintOrderService.Ordered>) outcome).value().approval();
+        return ((PrintOrderStepResult.Done<PrintOrderService.Ordered>) outcome)
+                .value()
+                .approval();
     }
 
     private Optional<String> approveLater(String request, String password) {

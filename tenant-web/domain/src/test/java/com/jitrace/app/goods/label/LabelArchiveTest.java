@@ -3,7 +3,7 @@ package com.jitrace.app.goods.label;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.label.LabelDesign.LabelPart;
-import com.jitrace.app.goods.label.logistic.LogisticFormat;
+import com.jitrace.app.goods.label.logistic.LogisticLabelFormat;
 import com.jitrace.app.goods.label.logistic.LogisticUnit;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.json.Json;
@@ -77,7 +77,8 @@ class LabelArchiveTest {
                 .containsOnlyOnce("~")
                 .contains("^XA^LH0,0^BY2,3,10");
         assertThat(text(proof, LabelFormat.CSV)).contains(",\"'=1+1,\"\"_1\",");
-        assertThat(new String(LogisticFormat.ZPL.write(List.of(unit(name, "^XZ", 6)), name), StandardCharsets.US_ASCII))
+        assertThat(new String(
+                        LogisticLabelFormat.ZPL.write(List.of(unit(name, "^XZ", 6)), name), StandardCharsets.US_ASCII))
                 .containsOnlyOnce("^XZ")
                 .doesNotContain("~");
     }
@@ -126,7 +127,7 @@ class LabelArchiveTest {
                                 Math.max(4, design.getValue().grid().labelsPerPage())));
             }
         }
-        for (LogisticFormat format : LogisticFormat.values()) {
+        for (LogisticLabelFormat format : LogisticLabelFormat.values()) {
             Files.write(
                     folder.resolve("case-" + format + (format.isPdf() ? ".pdf" : ".zpl")),
                     format.write(List.of(unit("青山陈酿 Reserve 500 ml", "L_1-26", 600)), "Green Hill Cellars"));

@@ -2,9 +2,9 @@ package com.jitrace.app.goods.media;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.consumer.report.ProblemReportDescription;
+import com.jitrace.app.consumer.report.ProblemReportKind;
 import com.jitrace.app.consumer.report.ProblemReportService;
-import com.jitrace.app.consumer.report.ReportDescription;
-import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportedVerdict;
 import com.jitrace.app.consumer.report.SomeReports;
 import com.jitrace.app.testing.FullSlots;
@@ -42,7 +42,7 @@ class PhotosOfReportsTest {
         ImageIO.write(new BufferedImage(30, 20, BufferedImage.TYPE_INT_RGB), "jpg", jpeg);
         return problemReportService.report(
                 SomeReports.SUBJECT,
-                new ReportDescription(ReportKind.DIFFERS, "torn seal", "", "", ""),
+                new ProblemReportDescription(ProblemReportKind.DIFFERS, "torn seal", "", "", ""),
                 Collections.nCopies(photos, jpeg.toByteArray()),
                 new ReportedVerdict("en", "{}", new byte[0]));
     }

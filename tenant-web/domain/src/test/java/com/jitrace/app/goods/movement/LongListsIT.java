@@ -2,10 +2,10 @@ package com.jitrace.app.goods.movement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.code.CodeRevealService;
+import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.goods.movement.command.ReleaseRangeCommand;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.movement.step.MovementStep;
-import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
@@ -56,12 +56,12 @@ class LongListsIT {
                 () -> movementService.record(
                         new ReleaseRangeCommand(new GoodsSelection.Range(ref, 0, rows - 1), Optional.empty())));
         application.settle();
-        CodeRevealService.RevealedCodes codes = TestCodes.of(ref);
+        ItemCodeAccessService.RevealedCodes codes = TestCodes.of(ref);
         long now = application.clock().millis();
         List<MovementStep> steps = IntStream.range(0, rows)
                 .mapToObj(row -> new MovementStep(
                         row,
-                        new StepAction.Sell(),
+                        new MovementAction.Sell(),
                         GoodsSelection.Found.of(codes.item(row)),
                         Optional.of(new PlaceInput("DE-BY", "Town " + row % 50)),
                         Optional.of(now - 1_000L * row),

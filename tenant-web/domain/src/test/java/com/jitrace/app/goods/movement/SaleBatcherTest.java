@@ -7,8 +7,8 @@ import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.goods.movement.command.SellGoodsCommand;
-import com.jitrace.app.goods.outcome.MovementBlockReason;
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
@@ -184,7 +184,7 @@ class SaleBatcherTest {
         APPLICATION.settle();
 
         assertThat(results.stream().map(SaleBatcherTest::refusal))
-                .containsExactly(MovementBlockReason.NOT_HELD.code(), "", MovementBlockReason.SOLD.code(), "");
+                .containsExactly(MovementRefusalReason.NOT_HELD.code(), "", MovementRefusalReason.SOLD.code(), "");
         assertThat(soldAlone).containsExactlyInAnyOrder(55, 1);
         assertThat(verdict(2).state()).isEqualTo(VerdictState.SOLD);
     }

@@ -6,8 +6,8 @@ import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.movement.command.PackGoodsCommand;
 import com.jitrace.app.goods.movement.command.ReleaseAndPackCommand;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.movement.step.MovementStep;
-import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
@@ -90,16 +90,16 @@ class StepListsTest {
                     ? GoodsSelection.Found.ofUnit(unit.apply(chance.nextInt(CASES + 1)))
                     : wine.items(first, first + chance.nextInt(2));
             String around = unit.apply(byCase ? CASES : first % CASES);
-            StepAction action = switch (chance.nextInt(12)) {
-                case 0, 1 -> StepAction.Release.of("L-9", LotDates.NONE);
-                case 2, 3 -> new StepAction.Unpack(around);
-                case 4 -> new StepAction.Sell();
-                case 5, 6 -> new StepAction.Return();
+            MovementAction action = switch (chance.nextInt(12)) {
+                case 0, 1 -> MovementAction.Release.of("L-9", LotDates.NONE);
+                case 2, 3 -> new MovementAction.Unpack(around);
+                case 4 -> new MovementAction.Sell();
+                case 5, 6 -> new MovementAction.Return();
                 case 7 ->
                     row > STEPS / 2
-                            ? new StepAction.Ship(wine.shop().party(wine.brand()), DespatchAdvice.NONE)
-                            : new StepAction.Transfer();
-                default -> StepAction.Pack.into(around);
+                            ? new MovementAction.Ship(wine.shop().party(wine.brand()), DespatchAdvice.NONE)
+                            : new MovementAction.Transfer();
+                default -> MovementAction.Pack.into(around);
             };
             // similar steps that fill a case together would keep it closed
             steps.add(new MovementStep(row, action, goods, Optional.of(new PlaceInput("FR-ARA", "Place " + row))));
@@ -169,13 +169,13 @@ class StepListsTest {
         List<MovementStep> steps = Stream.<IntFunction<MovementStep>>of(
                         item -> new MovementStep(
                                 item,
-                                StepAction.Release.of(TestChannel.LOT, LotDates.NONE),
+                                MovementAction.Release.of(TestChannel.LOT, LotDates.NONE),
                                 wine.items(item, item),
                                 LYON),
                         item -> new MovementStep(
-                                item, StepAction.Pack.into(box.apply(item)), wine.items(item, item), LYON),
+                                item, MovementAction.Pack.into(box.apply(item)), wine.items(item, item), LYON),
                         item -> new MovementStep(
-                                item, new StepAction.Sell(), GoodsSelection.Found.ofUnit(box.apply(item)), LYON))
+                                item, new MovementAction.Sell(), GoodsSelection.Found.ofUnit(box.apply(item)), LYON))
                 .flatMap(step -> IntStream.range(first, end).mapToObj(step))
                 .toList();
         long statements = APPLICATION

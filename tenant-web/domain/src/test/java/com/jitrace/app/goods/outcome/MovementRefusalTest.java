@@ -17,8 +17,8 @@ class MovementRefusalTest {
 
     @Test
     void itsArgumentsFollowThoseOfBlockedGoods() {
-        MovementRefusal refusal = BlockedGoods.of(
-                        MovementBlockReason.UNDER_WAY, ItemRangeOrUnit.items("7F3KQ", 0, 2), "Merchant")
+        MovementRefusal refusal = MovementObstacle.of(
+                        MovementRefusalReason.UNDER_WAY, ItemRangeOrUnit.items("7F3KQ", 0, 2), "Merchant")
                 .refusal()
                 .withArguments(18);
 

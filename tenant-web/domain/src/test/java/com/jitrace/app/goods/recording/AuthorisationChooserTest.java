@@ -3,15 +3,15 @@ package com.jitrace.app.goods.recording;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class AuthorisationChooserTest {
-    private static final AuthorisationChooser.RequiredScope SALE =
-            new AuthorisationChooser.RequiredScope(AuthorisedAct.SELL, Set.of("p"), PlaceInput.read("DE-HH", ""), 100);
+    private static final AuthorisationChooser.RequiredScope SALE = new AuthorisationChooser.RequiredScope(
+            AuthorisableAct.SELL, Set.of("p"), PlaceInput.read("DE-HH", ""), 100);
 
     @Test
     void theAuthorisationThatFitsIsChosen() {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.goods.code.CodeOrderService;
-import com.jitrace.app.governance.ownkey.CountersignatureService.SigningRequest;
+import com.jitrace.app.governance.ownkey.OwnKeySignatureService.SigningRequest;
 import com.jitrace.app.governance.tier.PartnerAdmissionService;
 import com.jitrace.app.governance.tier.PartnerForm;
 import com.jitrace.app.organisation.account.AccessDeniedException;
@@ -35,7 +35,7 @@ class OwnKeyTest {
     private static final SecretKey SECOND = SecretKey.ofSeed(Arrays.copyOf(new byte[] {2}, 32));
 
     private final OwnKeyService ownKeyService = APPLICATION.the(OwnKeyService.class);
-    private final CountersignatureService countersignatureService = APPLICATION.the(CountersignatureService.class);
+    private final OwnKeySignatureService ownKeySignatureService = APPLICATION.the(OwnKeySignatureService.class);
     private final CodeOrderService codeOrderService = APPLICATION.the(CodeOrderService.class);
 
     private static <T> T admin(Supplier<T> work) {
@@ -58,9 +58,8 @@ class OwnKeyTest {
     }
 
     private List<FieldFault> signFirst(SecretKey key) {
-        SigningRequest request = countersignatureService.waiting().getFirst();
-        return countersignatureService.sign(
-                request.submission(), request.notAfter(), signature(key, request.message()));
+        SigningRequest request = ownKeySignatureService.waiting().getFirst();
+        return ownKeySignatureService.sign(request.submission(), request.notAfter(), signature(key, request.message()));
     }
 
     private long order() {
@@ -83,7 +82,7 @@ class OwnKeyTest {
     @BeforeEach
     void register() {
         settled(() -> ownKeyService.use(offer(FIRST)));
-        if (admin(countersignatureService::count) > 0) {
+        if (admin(ownKeySignatureService::count) > 0) {
             boolean stillFirst = admin(ownKeyService::current)
                     .pub()
                     .equals(Optional.of(FIRST.publicKey().base64()));
@@ -101,11 +100,11 @@ class OwnKeyTest {
         long declined = order();
         assertThat(settled(() -> signFirst(SECOND))).hasSize(1);
         assertThat(state(signed)).isEqualTo(OutboxMessage.State.HELD);
-        assertThatThrownBy(() -> BRAND.as(Role.BRAND_USER, () -> countersignatureService.decline(declined)))
+        assertThatThrownBy(() -> BRAND.as(Role.BRAND_USER, () -> ownKeySignatureService.decline(declined)))
                 .isInstanceOf(AccessDeniedException.class);
         settled(() -> signFirst(FIRST));
-        settled(() -> countersignatureService.decline(declined));
-        assertThat(settled(() -> countersignatureService.decline(signed))).hasSize(1);
+        settled(() -> ownKeySignatureService.decline(declined));
+        assertThat(settled(() -> ownKeySignatureService.decline(signed))).hasSize(1);
         assertThat(state(signed)).isEqualTo(OutboxMessage.State.FINAL);
         assertThat(admin(codeOrderService::left)).isEqualTo(left - 10);
         assertThat(notifications().stream().skip(notified).filter(kind -> kind.startsWith("ownkey.")))
@@ -118,7 +117,7 @@ class OwnKeyTest {
                 new PartnerForm("Keyholder's merchant", "keyholders-merchant", "", "distributor", "FR", 30, false);
         var admitted = (PartnerAdmissionService.Admitted)
                 settled(() -> APPLICATION.the(PartnerAdmissionService.class).admit("", form));
-        assertThat(admin(countersignatureService::waiting).getFirst().names())
+        assertThat(admin(ownKeySignatureService::waiting).getFirst().names())
                 .containsEntry(admitted.party(), form.name());
         settled(() -> signFirst(FIRST));
         assertThat(state(admitted.submission())).isEqualTo(OutboxMessage.State.FINAL);

@@ -10,8 +10,8 @@ import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.channel.casework.CaseDecision;
 import com.jitrace.app.channel.casework.CaseDecisionService;
 import com.jitrace.app.consumer.scananalysis.CheckCountIncrement;
-import com.jitrace.app.consumer.scananalysis.CheckWriter;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
+import com.jitrace.app.consumer.scananalysis.ConsumerCheckRecorder;
 import com.jitrace.app.consumer.scananalysis.CountedCheck;
 import com.jitrace.app.consumer.scananalysis.ItemExpectedLocation;
 import com.jitrace.app.consumer.scananalysis.SourceNetwork;
@@ -101,7 +101,7 @@ class MonthlyReportTest {
         // a check of a past day counts at that day's end, when the next month has begun in Shanghai
         LocalDate eve = MONTH.atDay(1).minusDays(1);
         APPLICATION
-                .the(CheckWriter.class)
+                .the(ConsumerCheckRecorder.class)
                 .store(
                         BRAND,
                         List.of(

@@ -84,7 +84,7 @@ class PartlySoldCaseTest {
         GoodsSumKey sold = WINE.asShop(() -> row(GoodsFilter.Stage.SOLD).group());
 
         assertThat(WINE.asShop(() -> APPLICATION
-                        .the(LotLabelLookup.class)
+                        .the(PrintedLotNumberLookup.class)
                         .among(
                                 List.of(sold),
                                 APPLICATION.the(GoodsNameQueries.class).products(List.of(WINE.ref())))))

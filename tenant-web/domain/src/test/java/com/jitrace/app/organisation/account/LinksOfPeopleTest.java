@@ -72,7 +72,7 @@ class LinksOfPeopleTest {
         assertThat(approve(ref, ADMIN, second))
                 .as("a new brand has no one else")
                 .isInstanceOf(ApprovalService.Decided.class);
-        APPLICATION.clock().move(LinkedAccountFinder.COUNTED_FOR);
+        APPLICATION.clock().move(SamePersonAccountFinder.COUNTED_FOR);
         SignedInUser puppet = colleague(ADMIN, "puppet@links", Role.BRAND_ADMIN);
         APPLICATION.the(PasswordLinkService.class).choose(passwordLink(ADMIN, third), PASSWORD);
         assertThat(List.of(
@@ -112,7 +112,7 @@ class LinksOfPeopleTest {
 
         assertThat(List.of(approve(ref, first, second), approve(ref, second, first)))
                 .hasOnlyElementsOfType(ApprovalService.Hindered.class);
-        APPLICATION.clock().move(LinkedAccountFinder.COUNTED_FOR);
+        APPLICATION.clock().move(SamePersonAccountFinder.COUNTED_FOR);
         assertThat(approve(ref, first, second)).isInstanceOf(ApprovalService.Decided.class);
     }
 

@@ -15,7 +15,7 @@ class ApprovalRequestTest {
     private final ApprovalRequest request = new ApprovalRequest(
             "c".repeat(32),
             asker,
-            new ApprovalQuestion(
+            new ApprovalRequestContent(
                     "codes.export",
                     "7F3KQ",
                     CanonicalJson.EMPTY.with("last", 99).with("first", 0).with("format", "csv")),

@@ -28,8 +28,8 @@ class PartyScopeTest {
         assertThat(callers)
                 .containsExactlyInAnyOrder(
                         "AdmissionService",
-                        "PartnerRequestCreator",
-                        "PartnerRegistrationDelivery",
+                        "PartnerAdmissionRequestCreator",
+                        "AdmittedPartnerRegistrar",
                         "PartnershipOfferService");
     }
 }

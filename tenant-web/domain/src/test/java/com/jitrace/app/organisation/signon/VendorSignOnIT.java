@@ -112,7 +112,7 @@ class VendorSignOnIT {
         VendorMock prompt = withAClerk(other);
         VendorMock slow = withAClerk(BRAND);
         SignedInUser atWork = signIn(BRAND, slow);
-        CountDownLatch waiting = new CountDownLatch(IdentityProviderCalls.CALLS_MAX);
+        CountDownLatch waiting = new CountDownLatch(IdentityProviderClient.CALLS_MAX);
         CompletableFuture<Boolean> released = new CompletableFuture<>();
         slow.beforeToken = () -> {
             waiting.countDown();
@@ -120,7 +120,7 @@ class VendorSignOnIT {
         };
         try (ExecutorService visitors = Executors.newCachedThreadPool()) {
             try {
-                for (int i = 0; i < IdentityProviderCalls.CALLS_MAX; i++) {
+                for (int i = 0; i < IdentityProviderClient.CALLS_MAX; i++) {
                     visitors.execute(new FutureTask<>(() -> signIn(BRAND, slow)));
                 }
                 assertThat(waiting.await(1, TimeUnit.MINUTES)).isTrue();

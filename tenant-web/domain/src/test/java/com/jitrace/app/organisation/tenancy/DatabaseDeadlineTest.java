@@ -54,7 +54,7 @@ class DatabaseDeadlineTest {
         offerConnection();
         try (DatabaseDeadline deadline = SHORT.forReading()) {
             Connection connection = provider.getConnection(CONTROL);
-            assertThatThrownBy(() -> DatabaseScript.column(connection, "SELECT SLEEP(20)", 1))
+            assertThatThrownBy(() -> SchemaCloneScript.column(connection, "SELECT SLEEP(20)", 1))
                     .hasRootCauseInstanceOf(SocketTimeoutException.class);
             provider.releaseConnection(CONTROL, connection);
 

@@ -34,7 +34,7 @@ class DatabaseOpenerTest {
         databaseProvisioner.provision(DatabasePlacement.initial(copied, DatabaseServers.FIRST));
 
         try (Connection connection = connect(copied)) {
-            assertThat(plain(DatabaseScript.of(connection)))
+            assertThat(plain(SchemaCloneScript.of(connection)))
                     .contains("CREATE TABLE `outbox`", "INSERT INTO `rm_cursor`")
                     .isEqualTo(plain(script));
         }

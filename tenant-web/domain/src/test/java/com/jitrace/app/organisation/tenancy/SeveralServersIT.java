@@ -12,10 +12,10 @@ import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.launcher.database.AdditionalDatabaseServer;
 import com.jitrace.launcher.database.JdbcStatements;
+import com.jitrace.launcher.placement.CrossServerDatabaseSnapshot;
+import com.jitrace.launcher.placement.DatabaseMoveRecovery;
+import com.jitrace.launcher.placement.DatabasePlacementCommands;
 import com.jitrace.launcher.placement.DatabaseServerList;
-import com.jitrace.launcher.placement.InterruptedMoveRecovery;
-import com.jitrace.launcher.placement.MultiServerSnapshot;
-import com.jitrace.launcher.placement.PlacementCommands;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -67,7 +67,7 @@ class SeveralServersIT {
         try (SecondServer leaving = second) {
             Sql away = Sql.of("SELECT organisation_id FROM placement WHERE server = 2");
             for (String id : APPLICATION.the(Databases.class).control(away::texts)) {
-                PlacementCommands.move(leaving.settings(), List.of(id, "1"), line -> {});
+                DatabasePlacementCommands.move(leaving.settings(), List.of(id, "1"), line -> {});
                 APPLICATION
                         .the(Databases.class)
                         .read(new OrganisationId(id), Sql.of("SELECT height FROM rm_cursor")::number);
@@ -142,7 +142,7 @@ class SeveralServersIT {
         assertThat(APPLICATION.count(() -> count(brand.id())).statements())
                 .as("statements on the first server")
                 .isEqualTo(APPLICATION.count(() -> {}).statements());
-        PlacementCommands.list(second.settings(), said::add);
+        DatabasePlacementCommands.list(second.settings(), said::add);
         assertThat(String.join("\n", said))
                 .containsSubsequence("server 1,", "Neighbour", "server 2, organisations: 2", brand.name());
     }
@@ -158,7 +158,7 @@ class SeveralServersIT {
                 }))
                 .isInstanceOf(Killed.class);
 
-        InterruptedMoveRecovery.finishAbandoned(second.servers(), said::add);
+        DatabaseMoveRecovery.finishAbandoned(second.servers(), said::add);
 
         assertThat(server()).isEqualTo(expected);
         assertThat(count(brand.id())).isEqualTo(before);
@@ -195,7 +195,7 @@ class SeveralServersIT {
         } finally {
             second.startAgain();
         }
-        InterruptedMoveRecovery.finishAbandoned(second.servers(), said::add);
+        DatabaseMoveRecovery.finishAbandoned(second.servers(), said::add);
 
         assertThat(server()).isEqualTo(1);
         assertOneCopy();
@@ -211,7 +211,7 @@ class SeveralServersIT {
             write(neighbour);
             APPLICATION.the(MasterKeyChecker.class).check();
             write(APPLICATION.the(OrganisationDirectory.class).prepare());
-            PlacementCommands.list(second.settings(), said::add);
+            DatabasePlacementCommands.list(second.settings(), said::add);
             assertThat(said).anyMatch(line -> line.matches("server 2, .*DOWN.*"));
         } finally {
             second.startAgain();
@@ -231,7 +231,7 @@ class SeveralServersIT {
             second.join();
         }
         assertThatThrownBy(() -> move(3)).hasMessageContaining("JITRACE_DB_3_URL");
-        assertThatThrownBy(() -> PlacementCommands.move(second.settings(), List.of("Nobody", "1"), said::add))
+        assertThatThrownBy(() -> DatabasePlacementCommands.move(second.settings(), List.of("Nobody", "1"), said::add))
                 .hasMessageContaining("No organisation has the name");
         execute(1, "DELETE FROM jitracecontrol.database_server WHERE number = 1");
         try {
@@ -282,15 +282,16 @@ class SeveralServersIT {
 
     private long leadInSnapshot() {
         try (DatabaseServerList servers = second.servers()) {
-            List<MultiServerSnapshot.Part> parts =
-                    MultiServerSnapshot.take(servers, said::add).parts();
+            List<CrossServerDatabaseSnapshot.Part> parts =
+                    CrossServerDatabaseSnapshot.take(servers, said::add).parts();
             return countIn(parts.get(0), neighbour) - countIn(parts.get(1), brand.id());
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    private static long countIn(MultiServerSnapshot.Part part, OrganisationId organisation) throws SQLException {
+    private static long countIn(CrossServerDatabaseSnapshot.Part part, OrganisationId organisation)
+            throws SQLException {
         assertThat(part.databases()).contains(organisation.databaseName());
         return JdbcStatements.list(
                         part.connection(),
@@ -320,12 +321,12 @@ class SeveralServersIT {
     }
 
     private void move(int target) {
-        PlacementCommands.move(second.settings(), List.of(brand.name(), String.valueOf(target)), said::add);
+        DatabasePlacementCommands.move(second.settings(), List.of(brand.name(), String.valueOf(target)), said::add);
     }
 
     /** Runs the action when the command announces this step. */
     private void move(int target, String step, Runnable action) {
-        PlacementCommands.move(second.settings(), List.of(brand.id().value(), String.valueOf(target)), line -> {
+        DatabasePlacementCommands.move(second.settings(), List.of(brand.id().value(), String.valueOf(target)), line -> {
             said.add(line);
             if (line.contains(step)) {
                 action.run();

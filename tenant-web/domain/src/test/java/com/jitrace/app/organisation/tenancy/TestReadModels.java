@@ -13,10 +13,10 @@ public final class TestReadModels {
         DatabasePlacement placement =
                 TestApplication.running().the(DatabasePlacements.class).read(organisation);
         try (Connection connection = databaseProvisioner.connect(placement)) {
-            DatabaseScript.run(
+            SchemaCloneScript.run(
                     connection,
                     "DROP TABLE "
-                            + String.join(", ", DatabaseScript.column(connection, "SHOW TABLES LIKE 'rm\\_%'", 1)));
+                            + String.join(", ", SchemaCloneScript.column(connection, "SHOW TABLES LIKE 'rm\\_%'", 1)));
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.event.EventLog;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.job.JobEndedEvent;
-import com.jitrace.app.supply.quality.NoticeGivenEvent;
+import com.jitrace.app.supply.quality.QualityNoticeSentEvent;
 import com.jitrace.app.testing.TestApplication;
 import java.security.SecureRandom;
 import java.sql.Connection;
@@ -61,10 +61,11 @@ class UpgradeToEventLogTest {
         List<StoredEvent> events = APPLICATION.the(EventLog.class).after(organisation, 0, Set.of(), 9);
         assertThat(events)
                 .extracting(StoredEvent::type)
-                .containsExactly(DeliveryReportChangedEvent.TYPE, NoticeGivenEvent.TYPE);
+                .containsExactly(DeliveryReportChangedEvent.TYPE, QualityNoticeSentEvent.TYPE);
         assertThat(events.getFirst().as(DeliveryReportChangedEvent.class))
                 .isEqualTo(new DeliveryReportChangedEvent("waiting", 7));
-        assertThat(events.getLast().as(NoticeGivenEvent.class)).isEqualTo(new NoticeGivenEvent("waiting", "n", "t"));
+        assertThat(events.getLast().as(QualityNoticeSentEvent.class))
+                .isEqualTo(new QualityNoticeSentEvent("waiting", "n", "t"));
     }
 
     private void migrate(String set, String historyTable, String version) {

@@ -3,10 +3,10 @@ package com.jitrace.app.organisation.upkeep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationActivity;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.TestReadModels;
+import com.jitrace.app.organisation.tenancy.UnfinishedWorkTracker;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
@@ -28,7 +28,7 @@ class UpkeepTest {
         assertThat(lookedAtAfter(Duration.ofMinutes(10))).doesNotContain(brand.id());
 
         databases.of(brand.id(), Sql.of("SELECT 1")::number);
-        assertThat(lookedAtAfter(OrganisationActivity.LOOK_EACH)).contains(brand.id());
+        assertThat(lookedAtAfter(UnfinishedWorkTracker.LOOK_EACH)).contains(brand.id());
     }
 
     @Test
@@ -37,7 +37,7 @@ class UpkeepTest {
         TestReadModels.empty(brand.id());
         assertThat(height()).isZero();
 
-        lookedAtAfter(OrganisationActivity.LOOK_EACH);
+        lookedAtAfter(UnfinishedWorkTracker.LOOK_EACH);
         assertThat(height()).isEqualTo(height);
     }
 

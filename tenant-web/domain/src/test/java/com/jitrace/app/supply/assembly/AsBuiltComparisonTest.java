@@ -3,7 +3,7 @@ package com.jitrace.app.supply.assembly;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.outcome.MovementRefusal;
-import com.jitrace.app.goods.recording.AssemblySnapshot;
+import com.jitrace.app.goods.recording.AssemblyItemAndPartsState;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -33,16 +33,16 @@ class AsBuiltComparisonTest {
     private static final ItemState HERE =
             ItemState.UNTOLD.withStatus(ItemState.RELEASED).withCustodian("me");
 
-    private final List<AssemblySnapshot.Piece> parts = new ArrayList<>();
-    private final List<AssemblySnapshot.Counted> counted = new ArrayList<>();
+    private final List<AssemblyItemAndPartsState.Piece> parts = new ArrayList<>();
+    private final List<AssemblyItemAndPartsState.Counted> counted = new ArrayList<>();
     private final Map<String, Long> inside = new HashMap<>();
-    private AssemblySnapshot.Piece item = piece("CAR", CAR, HERE);
+    private AssemblyItemAndPartsState.Piece item = piece("CAR", CAR, HERE);
     private BillOfMaterialView bill = BILL;
 
     @Test
     void everythingOfTheBillIsThere() {
         wheels(4);
-        counted.add(new AssemblySnapshot.Counted(LOT, SCREW, 20, 100));
+        counted.add(new AssemblyItemAndPartsState.Counted(LOT, SCREW, 20, 100));
         AsBuiltComparison built = build(true);
         assertThat(built.refusals()).isEmpty();
         assertThat(built.complete()).isTrue();
@@ -73,13 +73,13 @@ class AsBuiltComparisonTest {
     @Test
     void countedPiecesAreNotMoreThanThereAreAndNotMoreThanAreNeeded() {
         wheels(4);
-        counted.add(new AssemblySnapshot.Counted(LOT, SCREW, 20, 19));
+        counted.add(new AssemblyItemAndPartsState.Counted(LOT, SCREW, 20, 19));
         assertThat(codes()).contains("assembly.stock");
-        counted.set(0, new AssemblySnapshot.Counted(LOT, SCREW, 21, 100));
+        counted.set(0, new AssemblyItemAndPartsState.Counted(LOT, SCREW, 21, 100));
         assertThat(codes()).contains("assembly.surplus");
-        counted.set(0, new AssemblySnapshot.Counted(LOT, WHEEL, 1, 100));
+        counted.set(0, new AssemblyItemAndPartsState.Counted(LOT, WHEEL, 1, 100));
         assertThat(codes()).contains("assembly.not-counted");
-        counted.set(0, new AssemblySnapshot.Counted(LOT, "", 1, 100));
+        counted.set(0, new AssemblyItemAndPartsState.Counted(LOT, "", 1, 100));
         assertThat(codes()).contains("assembly.lot-unknown");
     }
 
@@ -122,7 +122,7 @@ class AsBuiltComparisonTest {
         assertThat(new BillOfMaterialView(WHEEL, 0, List.of(wheel)).fault()).contains("assembly.bill-itself");
     }
 
-    private String cause(AssemblySnapshot.Piece part) {
+    private String cause(AssemblyItemAndPartsState.Piece part) {
         parts.clear();
         parts.add(part);
         return build(false).refusals().get(0).code();
@@ -134,7 +134,7 @@ class AsBuiltComparisonTest {
 
     private AsBuiltComparison build(boolean whole) {
         return AsBuiltComparison.of(
-                bill, new AssemblySnapshot(Optional.of(item), parts, counted, inside, List.of()), whole);
+                bill, new AssemblyItemAndPartsState(Optional.of(item), parts, counted, inside, List.of()), whole);
     }
 
     private void wheels(int more) {
@@ -143,12 +143,12 @@ class AsBuiltComparisonTest {
         }
     }
 
-    private static AssemblySnapshot.Piece piece(String code, String product, ItemState state) {
+    private static AssemblyItemAndPartsState.Piece piece(String code, String product, ItemState state) {
         return piece(code, product, state, MAKER, true);
     }
 
-    private static AssemblySnapshot.Piece piece(
+    private static AssemblyItemAndPartsState.Piece piece(
             String code, String product, ItemState state, OrganisationId brand, boolean held) {
-        return new AssemblySnapshot.Piece(code, "7F3KQ", 1, product, brand, state, held);
+        return new AssemblyItemAndPartsState.Piece(code, "7F3KQ", 1, product, brand, state, held);
     }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.jitrace.app.supply.decision.GateScanFacts.Known;
 import com.jitrace.app.supply.decision.GateScanFacts.Warnings;
 import com.jitrace.app.supply.decision.GateScanFacts.Whereabouts;
-import com.jitrace.app.supply.gate.GatePartNumbers;
+import com.jitrace.app.supply.gate.GatePartNumberCoverage;
 import com.jitrace.app.supply.gate.SamplingPlan;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -19,7 +19,7 @@ class GateDecisionTest {
     private static final String BRAKE = "1".repeat(32);
     private static final String SENSOR = "2".repeat(32);
     private static final String STRANGE = "3".repeat(32);
-    private static final GatePartNumbers EXPECTED = new GatePartNumbers(Set.of(BRAKE), Set.of(SENSOR));
+    private static final GatePartNumberCoverage EXPECTED = new GatePartNumberCoverage(Set.of(BRAKE), Set.of(SENSOR));
     private static final Warnings NONE = new Warnings(false, false);
 
     @Test

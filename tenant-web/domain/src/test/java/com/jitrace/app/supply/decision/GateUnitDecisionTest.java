@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.supply.decision.GateScanFacts.Known;
 import com.jitrace.app.supply.decision.GateScanFacts.Warnings;
 import com.jitrace.app.supply.decision.GateScanFacts.Whereabouts;
-import com.jitrace.app.supply.gate.GatePartNumbers;
+import com.jitrace.app.supply.gate.GatePartNumberCoverage;
 import com.jitrace.app.supply.gate.SamplingPlan;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class GateUnitDecisionTest {
     private static final String BRAKE = "1".repeat(32);
     private static final String STRANGE = "3".repeat(32);
-    private static final GatePartNumbers EXPECTED = new GatePartNumbers(Set.of(BRAKE), Set.of());
+    private static final GatePartNumberCoverage EXPECTED = new GatePartNumberCoverage(Set.of(BRAKE), Set.of());
     private static final Warnings NONE = new Warnings(false, false);
     private static final GateScanFacts GOOD = new Known(BRAKE, Whereabouts.ARRIVING_IN_UNIT, true, true, NONE);
     private static final GateScanFacts RECALLED =

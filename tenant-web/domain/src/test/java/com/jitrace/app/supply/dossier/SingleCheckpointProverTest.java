@@ -9,9 +9,9 @@ import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.ChainHead;
+import com.jitrace.chain.gateway.ChainNetworkStatus;
 import com.jitrace.chain.gateway.ChainStandstill;
 import com.jitrace.chain.gateway.EntryProof;
-import com.jitrace.chain.gateway.NetworkState;
 import com.jitrace.chain.gateway.StateProof;
 import com.jitrace.chain.signing.SignedBatch;
 import java.util.ArrayList;
@@ -86,7 +86,7 @@ class SingleCheckpointProverTest {
         }
 
         @Override
-        public NetworkState network() {
+        public ChainNetworkStatus network() {
             throw new AssertionError("nobody asks for that");
         }
 

@@ -44,7 +44,7 @@ class DismissedSupplierTest {
 
         String later = specifyWithDrawing("later");
 
-        assertThat(works.supplier(SupplierPartService.class, SupplierPartService::offers)
+        assertThat(works.supplier(SupplierPartNumberService.class, SupplierPartNumberService::offers)
                         .getFirst()
                         .part()
                         .version())

@@ -15,12 +15,12 @@ import com.jitrace.app.governance.PartnerVisibilityService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.notification.Notification;
-import com.jitrace.app.organisation.notification.Notifications;
+import com.jitrace.app.organisation.notification.UserNotificationReader;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.gate.SamplingPlan;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.purchasing.PartOrderService.Outcome;
-import com.jitrace.app.supply.quality.FaultDescription;
+import com.jitrace.app.supply.quality.DefectAndRemedyText;
 import com.jitrace.app.supply.quality.FaultSeverity;
 import com.jitrace.app.supply.quality.QualityClaimAnswerService;
 import com.jitrace.app.supply.quality.QualityClaimService;
@@ -31,7 +31,7 @@ import com.jitrace.app.supply.receiving.GateOverrideService;
 import com.jitrace.app.supply.receiving.PartHoldService;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestWorks;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -83,7 +83,7 @@ class PartOrderServiceTest {
                 .filteredOn(PartOrder::isPromisedLate)
                 .extracting(PartOrder::key)
                 .containsExactly(key("C"));
-        assertThat(works.admin(Notifications.class, Notifications::unseen))
+        assertThat(works.admin(UserNotificationReader.class, UserNotificationReader::unseen))
                 .extracting(Notification::kind)
                 .contains("part.promised-late");
         works.register(0, 8, "L-7", GOOD);
@@ -109,7 +109,7 @@ class PartOrderServiceTest {
         assertThat(Stream.of("A", "C").map(number -> works.admin(PartOrderService.class, it -> it.cancel(key(number)))))
                 .containsExactly(Outcome.NOT_OPEN, Outcome.DONE);
         aNoticeIsAnsweredByItsSupplierAndByNoOther();
-        assertThat(works.supplier(Notifications.class, Notifications::unseen).stream()
+        assertThat(works.supplier(UserNotificationReader.class, UserNotificationReader::unseen).stream()
                         .map(Notification::kind))
                 .contains("part.ordered", "part.order-cancelled", "quality.claimed");
     }
@@ -146,7 +146,7 @@ class PartOrderServiceTest {
         String notice = ((QualityNoticeService.Given) works.admin(
                         QualityNoticeService.class,
                         qualityNoticeService -> qualityNoticeService.give(
-                                "L-7", new FaultDescription("leaks", "find the cause", FaultSeverity.CRITICAL))))
+                                "L-7", new DefectAndRemedyText("leaks", "find the cause", FaultSeverity.CRITICAL))))
                 .id();
         assertThat(Stream.of(0, 7, 7)
                         .map(days -> works.admin(
@@ -208,7 +208,7 @@ class PartOrderServiceTest {
                 authorisationService -> authorisationService.authorise(
                         party,
                         new AuthorisationService.Scope(
-                                Set.of(AuthorisedAct.RECEIVE, AuthorisedAct.SHIP),
+                                Set.of(AuthorisableAct.RECEIVE, AuthorisableAct.SHIP),
                                 Set.of("*"),
                                 Set.of("*"),
                                 now,
@@ -216,7 +216,7 @@ class PartOrderServiceTest {
         works.admin(
                 PartnerVisibilityService.class,
                 partnerVisibilityService -> partnerVisibilityService.show(works.supplierParty, Set.of(party)));
-        assertThat(works.supplier(Notifications.class, Notifications::unseen))
+        assertThat(works.supplier(UserNotificationReader.class, UserNotificationReader::unseen))
                 .extracting(Notification::kind)
                 .contains("part.ready");
         order("A", 1, 5);

@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 
 /** The state of a notice can only advance, and the copy for another organisation names no person. */
 class QualityNoticeTest {
-    private static final FaultDescription FINDING =
-            new FaultDescription("Cracks at the flange", "Do not fit it", FaultSeverity.CRITICAL);
+    private static final DefectAndRemedyText FINDING =
+            new DefectAndRemedyText("Cracks at the flange", "Do not fit it", FaultSeverity.CRITICAL);
     private static final String LOT = "0123456789abcdef0123456789abcdef";
 
     @Test
@@ -57,13 +57,13 @@ class QualityNoticeTest {
 
     @Test
     void aFindingSaysWhatIsWrongAndWhatToDoWithinItsLimits() {
-        assertThatThrownBy(() -> new FaultDescription(" ", "x", FaultSeverity.MINOR))
+        assertThatThrownBy(() -> new DefectAndRemedyText(" ", "x", FaultSeverity.MINOR))
                 .hasMessageContaining("1000");
-        assertThatThrownBy(() -> new FaultDescription("x".repeat(1001), "x", FaultSeverity.MINOR))
+        assertThatThrownBy(() -> new DefectAndRemedyText("x".repeat(1001), "x", FaultSeverity.MINOR))
                 .hasMessageContaining("1001");
-        assertThatThrownBy(() -> new FaultDescription("x", "x".repeat(501), FaultSeverity.MINOR))
+        assertThatThrownBy(() -> new DefectAndRemedyText("x", "x".repeat(501), FaultSeverity.MINOR))
                 .hasMessageContaining("501");
-        assertThat(new FaultDescription("x".repeat(1000), "x".repeat(500), FaultSeverity.MINOR))
+        assertThat(new DefectAndRemedyText("x".repeat(1000), "x".repeat(500), FaultSeverity.MINOR))
                 .isNotNull();
     }
 

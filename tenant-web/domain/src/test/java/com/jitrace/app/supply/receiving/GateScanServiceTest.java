@@ -13,10 +13,10 @@ import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.decision.GatePartStatus;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.GateScanInput;
 import com.jitrace.app.supply.decision.GateVerdictKind;
-import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.gate.SamplingPlan;
 import com.jitrace.app.supply.part.CaseLabelService;
 import com.jitrace.app.supply.purchasing.PartReturnService;
@@ -206,16 +206,16 @@ class GateScanServiceTest {
         WORKS.scan(gate, TestWorks.request(WORKS.code(27), "", GateScanInput.Offline.PUT_ASIDE));
         assertThat(errands(gate))
                 .containsOnly(
-                        Map.entry(WORKS.code(20), PartState.MEASURE),
-                        Map.entry(WORKS.code(25), PartState.MEASURE),
-                        Map.entry(WORKS.code(27), PartState.FETCH));
+                        Map.entry(WORKS.code(20), GatePartStatus.MEASURE),
+                        Map.entry(WORKS.code(25), GatePartStatus.MEASURE),
+                        Map.entry(WORKS.code(27), GatePartStatus.FETCH));
         assertThat(List.of(
                         WORKS.scan(gate, WORKS.code(27)), WORKS.measure(gate, 20, GOOD), WORKS.measure(gate, 25, GOOD)))
                 .containsOnly("ACCEPT");
         assertThat(errands(gate)).isEmpty();
     }
 
-    private static Map<String, PartState> errands(String gate) {
+    private static Map<String, GatePartStatus> errands(String gate) {
         return WORKS
                 .clerk(WaitingPartQueries.class, waitingPartQueries -> waitingPartQueries.errands(gate))
                 .orElseThrow()

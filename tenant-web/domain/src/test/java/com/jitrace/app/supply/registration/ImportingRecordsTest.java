@@ -45,7 +45,7 @@ class ImportingRecordsTest {
                         partRegistrationService ->
                                 partRegistrationService.register(made, PlaceInput.read("FR-IDF", ""), false)))
                 .isEqualTo(new PartRegistrationService.NotRegistered(
-                        List.of(PartRecordProblem.REGION.fault(0, "", "FR-IDF", "DE"))));
+                        List.of(PartRecordFaultCode.REGION.fault(0, "", "FR-IDF", "DE"))));
 
         byte[] file = ("code,thickness [mm]\n" + works.code(0) + ",2.50\n").getBytes(StandardCharsets.UTF_8);
         String id = upload(works, file);

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.registration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.supply.part.PartRecord;
+import com.jitrace.app.supply.part.PartMeasurementRecord;
 import com.jitrace.app.supply.part.SomeParts;
 import com.jitrace.app.supply.registration.PartRecordCheck.Cell;
 import com.jitrace.app.supply.specification.MeasuredValues;
@@ -60,14 +60,14 @@ class PartRecordCheckTest {
         assertThat(new PartRecordCheck(power, SomeParts.PRODUCT, 1)
                         .check("ABCDE/17", new PartRecordCheck.Typed("", "", Map.of("power", new Cell("5", "MW"))))
                         .faults())
-                .extracting(PartRecordProblem::of)
-                .containsExactly(PartRecordProblem.WRONG_UNIT);
+                .extracting(PartRecordFaultCode::of)
+                .containsExactly(PartRecordFaultCode.WRONG_UNIT);
     }
 
     @Test
     void blanksThatCannotBeTypedAreSpacesInSerialAndLot() {
         for (String typed : List.of("A 7", "A\u00A07", "A\t7", "A\r\n7")) {
-            PartRecord record = check(typed, "", Map.of("lot", new Cell(typed, "")))
+            PartMeasurementRecord record = check(typed, "", Map.of("lot", new Cell(typed, "")))
                     .record()
                     .orElseThrow();
             assertThat(List.of(record.serial(), record.lot())).containsOnly("A 7");
@@ -95,7 +95,7 @@ class PartRecordCheckTest {
         PartRecordCheck.Result result = check("S-1", "", cells("10.2"));
         assertThat(result.faults())
                 .containsExactly(
-                        PartRecordProblem.OUT_OF_TOLERANCE.fault(3, "length", "10.2 mm", "10.0 -0.05 +0.1 mm"));
+                        PartRecordFaultCode.OUT_OF_TOLERANCE.fault(3, "length", "10.2 mm", "10.0 -0.05 +0.1 mm"));
         assertThat(result.record()).isPresent();
     }
 
@@ -106,15 +106,15 @@ class PartRecordCheckTest {
         PartRecordCheck.Result unknown = check("", "", Map.of("colour", new Cell("red", "")));
         assertThat(unknown.record()).isEmpty();
         assertThat(unknown.faults())
-                .extracting(PartRecordProblem::of)
-                .contains(PartRecordProblem.UNKNOWN_CHARACTERISTIC);
+                .extracting(PartRecordFaultCode::of)
+                .contains(PartRecordFaultCode.UNKNOWN_CHARACTERISTIC);
     }
 
     @Test
     void aBlankCellIsAValueThatIsNotGiven() {
         assertThat(check("", "", cells(" ")).faults())
-                .extracting(PartRecordProblem::of)
-                .containsExactly(PartRecordProblem.MISSING);
+                .extracting(PartRecordFaultCode::of)
+                .containsExactly(PartRecordFaultCode.MISSING);
     }
 
     @Test
@@ -130,7 +130,7 @@ class PartRecordCheckTest {
                                         new PartRecordCheck.Cell("10,05", "mm"),
                                         "Lot",
                                         new PartRecordCheck.Cell("L-7", ""))));
-        PartRecord record = result.record().orElseThrow();
+        PartMeasurementRecord record = result.record().orElseThrow();
         assertThat(record.measured().values())
                 .containsExactly(Map.entry("length", new MeasuredValues.Value("10.05", "mm")));
         assertThat(List.of(record.serial(), record.lot())).containsExactly("S-1", "L-7");
@@ -146,7 +146,7 @@ class PartRecordCheckTest {
                         "0;0;10|–||MISSING"
             })
     void aBoundFitsWhenAllThatItAllowsDoesAndADashIsNoValue(
-            String limits, String typed, @Nullable String recorded, @Nullable PartRecordProblem fault) {
+            String limits, String typed, @Nullable String recorded, @Nullable PartRecordFaultCode fault) {
         String[] limit = limits.split(";", -1);
         Specification moisture = new Specification(
                 List.of(SomeParts.number("moisture", "%", limit[0], limit[1], limit[2], false)), List.of());
@@ -156,7 +156,7 @@ class PartRecordCheckTest {
 
         assertThat(result.record().orElseThrow().measured().value("moisture").map(MeasuredValues.Value::text))
                 .isEqualTo(Optional.ofNullable(recorded));
-        assertThat(result.faults().stream().map(PartRecordProblem::of).findFirst())
+        assertThat(result.faults().stream().map(PartRecordFaultCode::of).findFirst())
                 .isEqualTo(Optional.ofNullable(fault));
     }
 }

@@ -202,11 +202,11 @@ class MillionPartsIT {
                 1 + 1 + PARTS_EACH);
     }
 
-    private static void walk(List<TraceOrigin.Stretch> from, TraceSearch.Neighbours neighbours, int nodes) {
-        TraceSearch walk = TraceSearch.from(from, neighbours, Trace.NODES_MAX);
+    private static void walk(List<TraceOrigin.Stretch> from, AssemblyGraphSearch.Neighbours neighbours, int nodes) {
+        AssemblyGraphSearch walk = AssemblyGraphSearch.from(from, neighbours, Trace.NODES_MAX);
         DATABASES.inTransaction(MAKER, () -> {
-            for (TraceSearch.Step step : walk.steps()) {
-                TraceOrigin.Stretch items = ((TraceSearch.Near) step.found()).items();
+            for (AssemblyGraphSearch.Step step : walk.steps()) {
+                TraceOrigin.Stretch items = ((AssemblyGraphSearch.Near) step.found()).items();
                 assertThat(model.state(items.ref(), items.span().first()).status())
                         .isNotEmpty();
             }

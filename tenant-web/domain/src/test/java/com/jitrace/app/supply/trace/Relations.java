@@ -3,10 +3,10 @@ package com.jitrace.app.supply.trace;
 import com.jitrace.app.goods.lot.MaterialUnitRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.projection.BatchOwnerRepository;
-import com.jitrace.app.sync.readmodel.CountedStock;
+import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
+import com.jitrace.app.sync.readmodel.UncodedPartStock;
 import com.jitrace.app.testing.TestApplication;
 import java.util.List;
 import java.util.Set;
@@ -19,11 +19,11 @@ public final class Relations {
     private final Databases databases;
     private final AssemblyLinkFinder assemblyLinkFinder;
 
-    public Relations(Databases databases, BatchOwnerRepository batchOwnerRepository) {
+    public Relations(Databases databases, CodeBatchIssuerRepository codeBatchIssuerRepository) {
         this.databases = databases;
         this.assemblyLinkFinder = new AssemblyLinkFinder(
                 databases,
-                batchOwnerRepository,
+                codeBatchIssuerRepository,
                 TestApplication.running().the(MaterialUnitRepository.class),
                 TestApplication.running().the(PartQueries.class));
     }
@@ -42,10 +42,11 @@ public final class Relations {
 
     /** Everything inside an item, at any depth. */
     public Set<String> everythingIn(String ref, int index) {
-        TraceSearch walk = TraceSearch.from(List.of(item(ref, index)), assemblyLinkFinder::parts, FOUND_MAX);
+        AssemblyGraphSearch walk =
+                AssemblyGraphSearch.from(List.of(item(ref, index)), assemblyLinkFinder::parts, FOUND_MAX);
         return names(walk.steps().stream()
                 .filter(step -> step.depth() > 0)
-                .map(TraceSearch.Step::found)
+                .map(AssemblyGraphSearch.Step::found)
                 .toList());
     }
 
@@ -54,7 +55,7 @@ public final class Relations {
         return databases.inTransaction(organisation, () -> {
             Set<String> holders = new TreeSet<>();
             TestApplication.running().the(PartQueries.class).stockOf(lot, FOUND_MAX).stream()
-                    .map(CountedStock::holder)
+                    .map(UncodedPartStock::holder)
                     .forEach(holders::add);
             return holders;
         });
@@ -64,17 +65,17 @@ public final class Relations {
         return new TraceOrigin.Stretch(ref, new ItemStateRun.Span(index, index));
     }
 
-    private static Set<String> names(List<TraceSearch.Found> found) {
+    private static Set<String> names(List<AssemblyGraphSearch.Found> found) {
         Set<String> names = new TreeSet<>();
-        for (TraceSearch.Found one : found) {
-            if (one instanceof TraceSearch.Near near) {
+        for (AssemblyGraphSearch.Found one : found) {
+            if (one instanceof AssemblyGraphSearch.Near near) {
                 for (int i = near.items().span().first();
                         i <= near.items().span().last();
                         i++) {
                     names.add(near.items().ref() + "/" + i);
                 }
             } else {
-                names.add(((TraceSearch.Counted) one).lot());
+                names.add(((AssemblyGraphSearch.Counted) one).lot());
             }
         }
         return names;

@@ -7,11 +7,11 @@ import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.rules.TestSeed;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares the cache with the tables while items on both sides of a page's end move, alone and in groups. */
 class JourneyCacheTest {
-    private static final int FIRST = JourneyPage.ITEMS - 30;
+    private static final int FIRST = ItemJourneyStorageChunk.ITEMS - 30;
     private static final int ITEMS = 60;
 
     private final TestApplication application = TestApplication.running();
@@ -63,15 +63,15 @@ class JourneyCacheTest {
         application.the(Databases.class).readOnly(brand, () -> {
             for (int index : indices) {
                 JourneyCache.ItemAtCursor cached =
-                        application.the(JourneyCache.class).of(brand, new ItemName(ref, index), 0);
+                        application.the(JourneyCache.class).of(brand, new ItemReference(ref, index), 0);
                 assertThat(cached.current().state())
                         .as("item %d", index)
                         .isEqualTo(readModelQueries.stateAtCursor(ref, index).state());
                 assertThat(cached.steps())
                         .as("item %d", index)
-                        .map(ItemEvent::id)
+                        .map(ItemJourneyStep::id)
                         .isEqualTo(readModelQueries.journey(ref, index).stream()
-                                .map(ItemEvent::id)
+                                .map(ItemJourneyStep::id)
                                 .toList());
             }
             return true;

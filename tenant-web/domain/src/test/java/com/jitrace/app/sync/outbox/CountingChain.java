@@ -4,7 +4,7 @@ import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.entry.LogEntry;
-import com.jitrace.chain.entry.RevokeStatement;
+import com.jitrace.chain.entry.RevokeAuthorisationStatement;
 import com.jitrace.chain.epoch.ValidatorSuccession;
 import com.jitrace.chain.gateway.BatchOutcome;
 import com.jitrace.chain.gateway.BatchReceipt;
@@ -12,9 +12,9 @@ import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.ChainHead;
+import com.jitrace.chain.gateway.ChainNetworkStatus;
 import com.jitrace.chain.gateway.ChainStandstill;
 import com.jitrace.chain.gateway.EntryProof;
-import com.jitrace.chain.gateway.NetworkState;
 import com.jitrace.chain.gateway.StateProof;
 import com.jitrace.chain.signing.PublicKey;
 import com.jitrace.chain.signing.SecretKey;
@@ -59,8 +59,8 @@ final class CountingChain implements ChainGateway {
 
     @Override
     public BatchSubmissionResult submit(SignedBatch batch) {
-        RevokeStatement revoke =
-                (RevokeStatement) LogEntry.parse(batch.entries().get(0)).statement();
+        RevokeAuthorisationStatement revoke = (RevokeAuthorisationStatement)
+                LogEntry.parse(batch.entries().get(0)).statement();
         synchronized (this) {
             taken.putIfAbsent(batch.batchId(), revoke.auth());
         }
@@ -85,7 +85,7 @@ final class CountingChain implements ChainGateway {
     }
 
     @Override
-    public NetworkState network() {
+    public ChainNetworkStatus network() {
         throw new UnsupportedOperationException("nobody who sends asks for the network");
     }
 

@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.testing.ManualClock;
 import com.jitrace.app.testing.TestApplication;
-import com.jitrace.chain.entry.RevokeStatement;
+import com.jitrace.chain.entry.RevokeAuthorisationStatement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,7 +114,12 @@ class OutboxOfTwoNodesTest {
     private void decide(String auth) {
         DATABASES.inTransaction(ORGANISATION, () -> {
             keyring.partyKey(ORGANISATION, PARTY, ORGANISATION);
-            new OutboxMessage(PARTY, "revoke", List.of(new RevokeStatement(auth)), "d".repeat(32), clock.millis())
+            new OutboxMessage(
+                            PARTY,
+                            "revoke",
+                            List.of(new RevokeAuthorisationStatement(auth)),
+                            "d".repeat(32),
+                            clock.millis())
                     .insert(APPLICATION.the(OutboxRepository.class));
             return true;
         });

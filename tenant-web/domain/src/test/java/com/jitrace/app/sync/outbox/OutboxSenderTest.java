@@ -54,7 +54,7 @@ class OutboxSenderTest {
                 databases,
                 application.the(OutboxSigner.class),
                 application.the(BatchSubmitter.class),
-                application.the(BatchDataDeliverer.class),
+                application.the(PreSubmitDataDeliverer.class),
                 application.the(WebNode.class),
                 application.clock(),
                 application.the(OutboxRepository.class));

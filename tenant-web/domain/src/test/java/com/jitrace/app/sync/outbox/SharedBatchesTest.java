@@ -11,7 +11,7 @@ import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.EntryName;
+import com.jitrace.chain.entry.ChainEntryReference;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.EventPlace;
@@ -44,12 +44,12 @@ class SharedBatchesTest {
         List<Long> sales = List.of(sell(1), sell(3), sell(5));
         application.settle();
 
-        List<EntryName> entries =
+        List<ChainEntryReference> entries =
                 sales.stream().map(sale -> certified(sale).entry(0)).toList();
         assertThat(entries)
-                .extracting(EntryName::batchId)
+                .extracting(ChainEntryReference::batchId)
                 .containsOnly(entries.getFirst().batchId());
-        assertThat(entries).extracting(EntryName::place).containsExactly(0, 1, 2);
+        assertThat(entries).extracting(ChainEntryReference::place).containsExactly(0, 1, 2);
     }
 
     @Test

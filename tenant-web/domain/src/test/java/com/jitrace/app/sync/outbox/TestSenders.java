@@ -39,10 +39,10 @@ final class TestSenders {
                 new BatchSubmitter(
                         databases,
                         chain,
-                        application.the(BatchDataDeliverer.class),
+                        application.the(PreSubmitDataDeliverer.class),
                         batchOutcomeRecorder,
                         TestApplication.running().the(OutboxRepository.class)),
-                application.the(BatchDataDeliverer.class),
+                application.the(PreSubmitDataDeliverer.class),
                 node,
                 clock,
                 TestApplication.running().the(OutboxRepository.class));

@@ -18,7 +18,7 @@ import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.IssueCodesStatement;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.LotStatement;
 import com.jitrace.chain.entry.ProductStatement;
 import com.jitrace.chain.entry.Statement;
@@ -184,7 +184,7 @@ class CatenaVehiclesIT {
                     .map(lot -> new AssemblyStatement.Quantity(lot, 1))
                     .toList();
             block(new AssembleStatement(
-                    new ItemName(REF, index(parent)),
+                    new ItemReference(REF, index(parent)),
                     new AssemblyStatement.Parts(coded, counted),
                     EventDetails.none()));
         });

@@ -34,7 +34,7 @@ class ChainIdentityGuardTest {
 
     @BeforeEach
     void remember() {
-        height = application.the(BatchOwnerRepository.class).height();
+        height = application.the(CodeBatchIssuerRepository.class).height();
     }
 
     @AfterEach

@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.BatchQueries;
+import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.testing.TestApplication;
@@ -30,7 +30,7 @@ class GoodsSumProjectorTest {
             GoodsSumProjector sums = new GoodsSumProjector(
                     APPLICATION.the(ProjectionRepository.class),
                     APPLICATION.the(ShipmentRepository.class),
-                    APPLICATION.the(BatchQueries.class));
+                    APPLICATION.the(BatchLotAndProductQueries.class));
             sums.changed("7F3KQ", new ItemStateRun(0, items - 1, from), to, day * DAY_MILLIS);
             sums.write(day * DAY_MILLIS);
             return true;

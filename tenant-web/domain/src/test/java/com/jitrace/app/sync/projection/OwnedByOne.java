@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.hibernate.Session;
 
 /** Every batch belongs to this organisation. */
-public final class OwnedByOne extends BatchOwnerRepository {
+public final class OwnedByOne extends CodeBatchIssuerRepository {
     private final OrganisationId organisation;
 
     public OwnedByOne(Databases databases, OrganisationId organisation) {

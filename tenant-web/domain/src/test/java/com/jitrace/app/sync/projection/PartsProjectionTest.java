@@ -6,12 +6,12 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.TestReadModels;
-import com.jitrace.app.sync.readmodel.CountedStock;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.UncodedPartStock;
 import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.entry.AssembleStatement;
@@ -24,7 +24,7 @@ import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.IssueCodesStatement;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.LotStatement;
 import com.jitrace.chain.entry.ProductStatement;
 import com.jitrace.chain.entry.ReceiveStatement;
@@ -206,8 +206,8 @@ class PartsProjectionTest {
         project(slice);
     }
 
-    private static ItemName car(int index) {
-        return new ItemName(CARS, index);
+    private static ItemReference car(int index) {
+        return new ItemReference(CARS, index);
     }
 
     private static EventGoods items(String ref, String ranges) {
@@ -283,12 +283,14 @@ class PartsProjectionTest {
         return DATABASES.inTransaction(
                 ORGANISATION,
                 () -> APPLICATION.the(PartQueries.class).stockOf(LOT, 100).stream()
-                        .collect(Collectors.toMap(CountedStock::holder, CountedStock::qty)));
+                        .collect(Collectors.toMap(UncodedPartStock::holder, UncodedPartStock::qty)));
     }
 
     private static List<String> acts(String ref, int item) {
         return DATABASES.inTransaction(
                 ORGANISATION,
-                () -> model.journey(ref, item).stream().map(ItemEvent::act).toList());
+                () -> model.journey(ref, item).stream()
+                        .map(ItemJourneyStep::act)
+                        .toList());
     }
 }

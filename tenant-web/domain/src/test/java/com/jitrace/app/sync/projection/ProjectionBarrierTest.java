@@ -74,7 +74,7 @@ class ProjectionBarrierTest {
                 new SlowNode(head - 1, head).gateway(),
                 () -> false,
                 application.the(Databases.class),
-                TestApplication.running().the(BatchOwnerRepository.class));
+                TestApplication.running().the(CodeBatchIssuerRepository.class));
 
         assertThat(projectionWaiter.finalHeight()).isEqualTo(head);
         assertThat(application

@@ -8,22 +8,22 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.TestReadModels;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.ChainEntryReference;
 import com.jitrace.chain.entry.CorrectStatement;
-import com.jitrace.chain.entry.EntryName;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.EventPlace;
 import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.IssueCodesStatement;
 import com.jitrace.chain.entry.LiftRecallStatement;
-import com.jitrace.chain.entry.PackStatement;
+import com.jitrace.chain.entry.PackGoodsStatement;
 import com.jitrace.chain.entry.PackingStatement;
 import com.jitrace.chain.entry.ProductStatement;
 import com.jitrace.chain.entry.RecallScope;
@@ -186,7 +186,7 @@ class ProjectionTest {
     void aMovedUnitMovesWhatIsInIt() {
         block(
                 BRAND,
-                new PackStatement(
+                new PackGoodsStatement(
                         UNIT, PackingStatement.Contents.of((EventGoods.Loose) items(0, 9)), EventDetails.none()));
         block(BRAND, new ShipStatement(EventGoods.unit(UNIT), SHOP, EventDetails.none()));
         block(SHOP, new ReceiveStatement(EventGoods.unit(UNIT), LYON));
@@ -213,7 +213,7 @@ class ProjectionTest {
     }
 
     private static CorrectStatement correction(SignedBatch of, int first, int last) {
-        return new CorrectStatement(items(first, last), new EntryName(of.batchId(), 0), EventDetails.none());
+        return new CorrectStatement(items(first, last), new ChainEntryReference(of.batchId(), 0), EventDetails.none());
     }
 
     /** Appends a block with one batch. It is not certified, because the projection gets only certified blocks and does not check them. */
@@ -251,7 +251,9 @@ class ProjectionTest {
     private static List<String> acts(int item) {
         return DATABASES.inTransaction(
                 ORGANISATION,
-                () -> model.journey(REF, item).stream().map(ItemEvent::act).toList());
+                () -> model.journey(REF, item).stream()
+                        .map(ItemJourneyStep::act)
+                        .toList());
     }
 
     private static boolean recalled(int item) {

@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.TestReadModels;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemRunBuffer;
 import com.jitrace.app.sync.readmodel.ItemRunTable;
 import com.jitrace.app.sync.readmodel.ItemRunTableRepository;
@@ -73,8 +73,8 @@ class ScatteredItemsTest {
             assertThat(run.count()).isEqualTo(1);
             assertThat(run.state().status()).isEqualTo(run.first() % 2 == 0 ? ItemState.SOLD : ItemState.RELEASED);
         }
-        List<ItemEvent> journey = DATABASES.inTransaction(ORGANISATION, () -> MODEL.journey(REF, 2 * SOLD - 2));
-        assertThat(journey).extracting(ItemEvent::act).containsExactly("release", "sell");
+        List<ItemJourneyStep> journey = DATABASES.inTransaction(ORGANISATION, () -> MODEL.journey(REF, 2 * SOLD - 2));
+        assertThat(journey).extracting(ItemJourneyStep::act).containsExactly("release", "sell");
     }
 
     @Test

@@ -2,7 +2,7 @@ package com.jitrace.app.start.demo;
 
 import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.supply.part.CodeAllotmentService;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -41,7 +41,7 @@ class DemoAllotments {
     private AuthorisationService.Scope scope(DemoPartNumberSetup.Products products) {
         long now = clock.millis();
         return new AuthorisationService.Scope(
-                Set.of(AuthorisedAct.COMMISSION, AuthorisedAct.SHIP),
+                Set.of(AuthorisableAct.COMMISSION, AuthorisableAct.SHIP),
                 Set.of(products.bottle(), products.cork()),
                 Set.of("DE"),
                 now - Duration.ofDays(1).toMillis(),

@@ -1,7 +1,7 @@
 package com.jitrace.app.start.demo;
 
 import com.jitrace.app.consumer.scananalysis.CheckCountIncrement;
-import com.jitrace.app.consumer.scananalysis.CheckWriter;
+import com.jitrace.app.consumer.scananalysis.ConsumerCheckRecorder;
 import com.jitrace.app.consumer.scananalysis.CountedCheck;
 import com.jitrace.app.consumer.scananalysis.SourceNetwork;
 import com.jitrace.app.consumer.verification.VerdictService;
@@ -26,13 +26,13 @@ class DemoCityChecks {
     private static final int DAYS = 21;
 
     private final VerdictService verdictService;
-    private final CheckWriter checkWriter;
+    private final ConsumerCheckRecorder consumerCheckRecorder;
     private final Clock clock;
 
     @Inject
-    DemoCityChecks(VerdictService verdictService, CheckWriter checkWriter, Clock clock) {
+    DemoCityChecks(VerdictService verdictService, ConsumerCheckRecorder consumerCheckRecorder, Clock clock) {
         this.verdictService = verdictService;
-        this.checkWriter = checkWriter;
+        this.consumerCheckRecorder = consumerCheckRecorder;
         this.clock = clock;
     }
 
@@ -51,7 +51,7 @@ class DemoCityChecks {
             checks.add(check(codes, DemoDealer.ZHENGZHOU.firstBottle() + AT_HOME + i, GIFT_CITIES.get(i)));
         }
         checks.sort(Comparator.comparingLong(CountedCheck::epochDay));
-        checkWriter.store(brand, checks);
+        consumerCheckRecorder.store(brand, checks);
     }
 
     /** Each check comes from a network of its own. */

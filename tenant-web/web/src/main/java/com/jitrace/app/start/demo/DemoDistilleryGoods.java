@@ -17,7 +17,7 @@ import java.util.Optional;
 class DemoDistilleryGoods {
     private static final Optional<PlaceInput> DISTILLERY = Optional.of(new PlaceInput("CN-SC", "宜宾市"));
 
-    private final DemoMakers makers;
+    private final DemoSupplyingBrands demoSupplyingBrands;
     private final CodeOrderService codeOrderService;
     private final MovementService movementService;
     private final DemoSilentPartner silent;
@@ -25,12 +25,12 @@ class DemoDistilleryGoods {
 
     @Inject
     DemoDistilleryGoods(
-            DemoMakers makers,
+            DemoSupplyingBrands demoSupplyingBrands,
             CodeOrderService codeOrderService,
             MovementService movementService,
             DemoSilentPartner silent,
             SiteService siteService) {
-        this.makers = makers;
+        this.demoSupplyingBrands = demoSupplyingBrands;
         this.codeOrderService = codeOrderService;
         this.movementService = movementService;
         this.silent = silent;
@@ -40,7 +40,8 @@ class DemoDistilleryGoods {
     /** Returns the batch. */
     String supplyDealers(Organisation brand, DemoGoodsJourney.ChainWait done) {
         siteService.chooseZone("Asia/Shanghai");
-        String product = makers.product(brand, 1, "示例窖藏 52度 500毫升", "浓香型白酒。演示用的虚构产品。", done)
+        String product = demoSupplyingBrands
+                .product(brand, 1, "示例窖藏 52度 500毫升", "浓香型白酒。演示用的虚构产品。", done)
                 .id();
         int bottles = DemoDealer.ALL.size() * DemoDealer.BOTTLES;
         String ref = DemoGoodsJourney.order(codeOrderService, brand.id(), product, bottles, done);

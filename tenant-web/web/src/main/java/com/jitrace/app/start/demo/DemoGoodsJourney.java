@@ -24,7 +24,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.supply.recall.RecallService;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.RecallScope;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -192,7 +192,7 @@ public class DemoGoodsJourney {
     private AuthorisationService.Scope scope() {
         long now = clock.millis();
         return new AuthorisationService.Scope(
-                Set.of(AuthorisedAct.SHIP, AuthorisedAct.RECEIVE, AuthorisedAct.SELL, AuthorisedAct.RETURN),
+                Set.of(AuthorisableAct.SHIP, AuthorisableAct.RECEIVE, AuthorisableAct.SELL, AuthorisableAct.RETURN),
                 Set.of("*"),
                 Set.of("DE", "DK", "SE"),
                 now - Duration.ofDays(1).toMillis(),

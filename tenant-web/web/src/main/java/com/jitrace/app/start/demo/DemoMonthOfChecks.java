@@ -1,8 +1,8 @@
 package com.jitrace.app.start.demo;
 
 import com.jitrace.app.consumer.scananalysis.CheckCountIncrement;
-import com.jitrace.app.consumer.scananalysis.CheckWriter;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
+import com.jitrace.app.consumer.scananalysis.ConsumerCheckRecorder;
 import com.jitrace.app.consumer.scananalysis.CountedCheck;
 import com.jitrace.app.consumer.scananalysis.SourceNetwork;
 import com.jitrace.app.consumer.verification.VerdictService;
@@ -31,15 +31,19 @@ class DemoMonthOfChecks {
     private static final List<String> OF_COPIES = List.of("DE-HH", "SE-AB", "DE-BE");
 
     private final VerdictService verdictService;
-    private final CheckWriter checkWriter;
+    private final ConsumerCheckRecorder consumerCheckRecorder;
     private final Clock clock;
     private final DemoSilentPartner silent;
 
     @Inject
-    DemoMonthOfChecks(VerdictService verdictService, CheckWriter checkWriter, Clock clock, DemoSilentPartner silent) {
+    DemoMonthOfChecks(
+            VerdictService verdictService,
+            ConsumerCheckRecorder consumerCheckRecorder,
+            Clock clock,
+            DemoSilentPartner silent) {
         this.silent = silent;
         this.verdictService = verdictService;
-        this.checkWriter = checkWriter;
+        this.consumerCheckRecorder = consumerCheckRecorder;
         this.clock = clock;
     }
 
@@ -70,7 +74,7 @@ class DemoMonthOfChecks {
                             month.nextSource()));
         }
         month.add(item(codes, REFILLED), 0, "DE-HH", 21);
-        checkWriter.store(
+        consumerCheckRecorder.store(
                 brand,
                 month.checks().stream()
                         .sorted(Comparator.comparingLong(CountedCheck::epochDay))

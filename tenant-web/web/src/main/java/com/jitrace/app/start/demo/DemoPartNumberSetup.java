@@ -82,6 +82,7 @@ public class DemoPartNumberSetup {
     private static SpecificationCharacteristic length() {
         NominalValue target = new NominalValue.Number(
                 new BigDecimal("49.0"), Optional.of(new BigDecimal("-0.7")), Optional.of(new BigDecimal("0.7")));
-        return new SpecificationCharacteristic(DemoSupply.LENGTH, DemoSupply.MILLIMETRES, target, true, false);
+        return new SpecificationCharacteristic(
+                DemoSupplierActions.LENGTH, DemoSupplierActions.MILLIMETRES, target, true, false);
     }
 }

@@ -35,7 +35,7 @@ public class DemoParts {
     private static final int CODE = 2;
 
     private final DemoPartNumberSetup demoPartNumberSetup;
-    private final DemoSupply supply;
+    private final DemoSupplierActions demoSupplierActions;
     private final DemoGoodsJourney demoGoodsJourney;
     private final DemoCodeExport demoCodeExport;
     private final OrganisationDirectory organisationDirectory;
@@ -61,12 +61,12 @@ public class DemoParts {
     @Inject
     DemoParts(
             DemoPartNumberSetup demoPartNumberSetup,
-            DemoSupply supply,
+            DemoSupplierActions demoSupplierActions,
             DemoGoodsJourney demoGoodsJourney,
             DemoCodeExport demoCodeExport,
             OrganisationDirectory organisationDirectory) {
         this.demoPartNumberSetup = demoPartNumberSetup;
-        this.supply = supply;
+        this.demoSupplierActions = demoSupplierActions;
         this.demoGoodsJourney = demoGoodsJourney;
         this.demoCodeExport = demoCodeExport;
         this.organisationDirectory = organisationDirectory;
@@ -81,7 +81,7 @@ public class DemoParts {
             DemoGoodsJourney.Cast cast,
             DemoGoodsJourney.InTheNameOf persons,
             DemoGoodsJourney.ChainWait done) {
-        DemoSupply.Way way = new DemoSupply.Way(
+        DemoSupplierActions.Way way = new DemoSupplierActions.Way(
                 cast.distributor(),
                 organisationDirectory
                         .findParty(cast.distributor(), cast.brand(), PartyScope.ACTIVE_OR_OFFERED)
@@ -90,10 +90,10 @@ public class DemoParts {
                 organisationDirectory.ownParty(cast.brand()).orElseThrow().id());
         DemoPartNumberSetup.Products products =
                 persons.as("brand-admin@demo", () -> demoPartNumberSetup.draw(cast, way.supplierParty(), done));
-        List<String[]> bottles =
-                persons.as("supplier@demo", () -> supply.deliver(way, products.bottle(), List.of(), PIECES, done));
-        List<String[]> corks =
-                persons.as("supplier@demo", () -> supply.deliver(way, products.cork(), LENGTHS, PIECES, done));
+        List<String[]> bottles = persons.as(
+                "supplier@demo", () -> demoSupplierActions.deliver(way, products.bottle(), List.of(), PIECES, done));
+        List<String[]> corks = persons.as(
+                "supplier@demo", () -> demoSupplierActions.deliver(way, products.cork(), LENGTHS, PIECES, done));
         String gate = persons.as("brand-admin@demo", () -> open(products));
         persons.as("brand-clerk@demo", () -> {
             receive(gate, bottles, done);

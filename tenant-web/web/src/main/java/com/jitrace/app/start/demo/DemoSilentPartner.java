@@ -8,7 +8,7 @@ import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.governance.tier.AuthorisationPreset;
 import com.jitrace.app.governance.tier.PartnerAdmissionService;
 import com.jitrace.app.governance.tier.PartnerForm;
-import com.jitrace.app.organisation.partner.PartnerEntry;
+import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -59,7 +59,7 @@ class DemoSilentPartner {
     String partner(OrganisationId brand, String name, String places, DemoGoodsJourney.ChainWait done) {
         return partnerLookup.all(brand).stream()
                 .filter(known -> known.name().equals(name))
-                .map(PartnerEntry::party)
+                .map(PartnerDirectoryEntry::party)
                 .findFirst()
                 .orElseGet(() -> admit(brand, name, places, done));
     }

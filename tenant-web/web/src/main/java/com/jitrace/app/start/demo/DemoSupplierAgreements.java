@@ -10,14 +10,18 @@ import jakarta.inject.Inject;
 class DemoSupplierAgreements {
     private final DemoAdmission admission;
     private final DemoAccounts accounts;
-    private final DemoMakers makers;
+    private final DemoSupplyingBrands demoSupplyingBrands;
     private final DemoConsents consents;
 
     @Inject
-    DemoSupplierAgreements(DemoAdmission admission, DemoAccounts accounts, DemoMakers makers, DemoConsents consents) {
+    DemoSupplierAgreements(
+            DemoAdmission admission,
+            DemoAccounts accounts,
+            DemoSupplyingBrands demoSupplyingBrands,
+            DemoConsents consents) {
         this.admission = admission;
         this.accounts = accounts;
-        this.makers = makers;
+        this.demoSupplyingBrands = demoSupplyingBrands;
         this.consents = consents;
     }
 
@@ -26,7 +30,7 @@ class DemoSupplierAgreements {
         OrganisationId buyer = customer.brand().id();
         String party = admission.admit(customer.login(), buyer, maker.brand().id(), AuthorisationPreset.SUPPLIER, done);
         accounts.as(customer.login(), () -> {
-            makers.buy(customer.brand(), party, maker.product(), customer.product(), done);
+            demoSupplyingBrands.buy(customer.brand(), party, maker.product(), customer.product(), done);
             return true;
         });
         consents.give(maker, party, done);

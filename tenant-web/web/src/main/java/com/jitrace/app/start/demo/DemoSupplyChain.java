@@ -13,7 +13,7 @@ import java.util.Set;
 class DemoSupplyChain {
     private final DemoAdmission admission;
     private final DemoAccounts accounts;
-    private final DemoMakers makers;
+    private final DemoSupplyingBrands demoSupplyingBrands;
     private final DemoTierGoods goods;
     private final DemoCodeExport demoCodeExport;
 
@@ -21,12 +21,12 @@ class DemoSupplyChain {
     DemoSupplyChain(
             DemoAdmission admission,
             DemoAccounts accounts,
-            DemoMakers makers,
+            DemoSupplyingBrands demoSupplyingBrands,
             DemoTierGoods goods,
             DemoCodeExport demoCodeExport) {
         this.admission = admission;
         this.accounts = accounts;
-        this.makers = makers;
+        this.demoSupplyingBrands = demoSupplyingBrands;
         this.goods = goods;
         this.demoCodeExport = demoCodeExport;
     }
@@ -39,7 +39,7 @@ class DemoSupplyChain {
         accounts.open(demo, brand.id(), admin, Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER));
         accounts.open(demo, brand.id(), admin + "-2", Set.of(Role.BRAND_ADMIN, Role.BRAND_USER));
         String login = admin + "@demo";
-        Product product = accounts.as(login, () -> makers.product(brand, 1, productName, done));
+        Product product = accounts.as(login, () -> demoSupplyingBrands.product(brand, 1, productName, done));
         String ref = accounts.as(login, () -> goods.release(brand.id(), product, done));
         return new DemoTier(brand, login, product, demoCodeExport.lines(admin, ref, accounts::as, done));
     }

@@ -14,7 +14,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.assembly.AssemblyService;
 import com.jitrace.app.supply.link.SupplyShipment;
 import com.jitrace.app.supply.link.SupplyShipmentListService;
-import com.jitrace.app.supply.quality.FaultDescription;
+import com.jitrace.app.supply.quality.DefectAndRemedyText;
 import com.jitrace.app.supply.quality.FaultSeverity;
 import com.jitrace.app.supply.quality.QualityNoticeService;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -101,7 +101,7 @@ class DemoTierGoods {
     QualityNoticeService.Given reportFirstLot(Product product) {
         QualityNoticeService.Outcome outcome = qualityNoticeService.give(
                 lot(product, 1),
-                new FaultDescription(
+                new DefectAndRemedyText(
                         "Cells of this lot can overheat while charging.", "Stop using them.", FaultSeverity.CRITICAL));
         if (outcome instanceof QualityNoticeService.Given given) {
             return given;

@@ -7,7 +7,7 @@ import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import com.jitrace.app.exchange.epcis.format.EpcisException;
 import com.jitrace.app.exchange.epcis.format.EpcisSyntax;
 import com.jitrace.app.exchange.epcis.format.ExtensionNamespaces;
-import com.jitrace.app.exchange.epcis.query.EpcisEventPage;
+import com.jitrace.app.exchange.epcis.query.EpcisPagedQueryResult;
 import com.jitrace.app.exchange.epcis.query.EpcisQueryService;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.web.security.Problem;
@@ -142,7 +142,7 @@ record EpcisCall(HttpServletRequest request, HttpServletResponse response, long 
                         "Accept application/json, application/ld+json or application/xml."));
     }
 
-    void results(String query, EpcisEventPage page) throws IOException {
+    void results(String query, EpcisPagedQueryResult page) throws IOException {
         String type = accepted();
         boolean links = header(EPC_FORMAT).equals(LINKS);
         response.setHeader(EPC_FORMAT, links ? LINKS : "Never_Translates");

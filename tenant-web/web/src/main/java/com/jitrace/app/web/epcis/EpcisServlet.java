@@ -1,7 +1,7 @@
 package com.jitrace.app.web.epcis;
 
 import com.jitrace.app.exchange.epcis.format.EpcisException;
-import com.jitrace.app.exchange.epcis.format.LimitedDocumentStream;
+import com.jitrace.app.exchange.epcis.format.LimitedEpcisDocumentStream;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.inject.Inject;
@@ -18,21 +18,21 @@ public class EpcisServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
     private static final String VERSION = "2.0.0";
 
-    private final transient EpcisRoutes routes = new EpcisRoutes();
+    private final transient EpcisEndpoints routes = new EpcisEndpoints();
 
     @Inject
-    private transient CaptureRoutes capture;
+    private transient EpcisCaptureEndpoints epcisCaptureEndpoints;
 
     @Inject
-    private transient QueryRoutes query;
+    private transient EpcisQueryEndpoints epcisQueryEndpoints;
 
     @Inject
     private transient UnitOfWork unitOfWork;
 
     @Override
     public void init() {
-        capture.addTo(routes);
-        query.addTo(routes);
+        epcisCaptureEndpoints.addTo(routes);
+        epcisQueryEndpoints.addTo(routes);
     }
 
     @Override
@@ -54,8 +54,8 @@ public class EpcisServlet extends HttpServlet {
     private static void agreeOnVersion(EpcisCall call) {
         boolean captures = call.path().equals(List.of("capture"));
         HttpServletResponse response = call.response();
-        response.setIntHeader("GS1-EPCIS-Capture-Limit", LimitedDocumentStream.EVENTS_MAX);
-        response.setIntHeader("GS1-EPCIS-Capture-File-Size-Limit", LimitedDocumentStream.DOCUMENT_BYTES_MAX);
+        response.setIntHeader("GS1-EPCIS-Capture-Limit", LimitedEpcisDocumentStream.EVENTS_MAX);
+        response.setIntHeader("GS1-EPCIS-Capture-File-Size-Limit", LimitedEpcisDocumentStream.DOCUMENT_BYTES_MAX);
         response.setHeader("GS1-Capture-Error-Behaviour", "all");
         for (String standard : List.of("GS1-EPCIS", "GS1-CBV")) {
             response.setHeader(standard + "-Version", VERSION);

@@ -20,16 +20,17 @@ class DatabaseGauges implements MetricSource {
 
     @Override
     public void register(PrometheusRegistry registry) {
-        Map<Integer, BoundedMetricReader<Boolean>> probes = servers.logins().keySet().stream()
+        Map<Integer, TimeLimitedMetricReader<Boolean>> probes = servers.logins().keySet().stream()
                 .collect(Collectors.toMap(
-                        server -> server, server -> new BoundedMetricReader<>(() -> DatabaseServers.answers(server))));
+                        server -> server,
+                        server -> new TimeLimitedMetricReader<>(() -> DatabaseServers.answers(server))));
         GaugeWithCallback.builder()
                 .name("jitrace_database_up")
                 .help("1 while the database server answers")
                 .labelNames("server")
                 .callback(gauge -> {
                     // all at once, so that several frozen servers do not make the scrape time out
-                    probes.values().forEach(BoundedMetricReader::begin);
+                    probes.values().forEach(TimeLimitedMetricReader::begin);
                     probes.forEach(
                             (server, probe) -> gauge.call(probe.await().orElse(false) ? 1 : 0, server.toString()));
                 })

@@ -30,8 +30,8 @@ class OperatingGauges implements MetricSource {
 
     @Override
     public void register(PrometheusRegistry registry) {
-        BoundedMetricReader<HealthResponses.State> state = new BoundedMetricReader<>(healthResponses::state);
-        BoundedMetricReader<MailWorker.Backlog> backlog = new BoundedMetricReader<>(mailWorker::backlog);
+        TimeLimitedMetricReader<HealthResponses.State> state = new TimeLimitedMetricReader<>(healthResponses::state);
+        TimeLimitedMetricReader<MailWorker.Backlog> backlog = new TimeLimitedMetricReader<>(mailWorker::backlog);
         gauge(
                 registry,
                 "jitrace_ready",

@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.tenancy.TenantConnectionProvider;
 import com.jitrace.app.sync.outbox.OutboxSender;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.NetworkState;
+import com.jitrace.chain.gateway.ChainNetworkStatus;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -60,7 +60,7 @@ class PlatformStateGauges implements MetricSource {
                 "jitrace_chain_shunned_leaders",
                 "Validators that the others keep from leading",
                 state -> Optional.of((double) state.shunned().stream()
-                        .filter(NetworkState.Shunned::barred)
+                        .filter(ChainNetworkStatus.Shunned::barred)
                         .count()));
         network(
                 registry,
@@ -106,7 +106,10 @@ class PlatformStateGauges implements MetricSource {
     }
 
     private void network(
-            PrometheusRegistry registry, String name, String help, Function<NetworkState, Optional<Double>> value) {
+            PrometheusRegistry registry,
+            String name,
+            String help,
+            Function<ChainNetworkStatus, Optional<Double>> value) {
         GaugeWithCallback.builder()
                 .name(name)
                 .help(help)

@@ -9,7 +9,7 @@ import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.governance.branddomain.ServedDomainCache;
 import com.jitrace.app.governance.branddomain.ServedDomainCache.ServedDomain;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.projection.BatchOwnerRepository;
+import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
 import com.jitrace.app.web.security.HttpRefusal;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.SecurityFilter;
@@ -54,21 +54,21 @@ public class BrandDomainFilter implements Filter {
             "This address answers only for the codes of its own brand."));
 
     private final ServedDomainCache servedDomainCache;
-    private final BatchOwnerRepository batchOwnerRepository;
+    private final CodeBatchIssuerRepository codeBatchIssuerRepository;
     private final DigitalLinkResolver digitalLinkResolver;
     private final BaseUrl platform;
-    private final VendorCodeLookup vendorCodeLookup;
+    private final ThirdPartyCodeLookup thirdPartyCodeLookup;
 
     @Inject
     public BrandDomainFilter(
             ServedDomainCache servedDomainCache,
-            BatchOwnerRepository batchOwnerRepository,
+            CodeBatchIssuerRepository codeBatchIssuerRepository,
             DigitalLinkResolver digitalLinkResolver,
             BaseUrl platform,
-            VendorCodeLookup vendorCodeLookup) {
-        this.vendorCodeLookup = vendorCodeLookup;
+            ThirdPartyCodeLookup thirdPartyCodeLookup) {
+        this.thirdPartyCodeLookup = thirdPartyCodeLookup;
         this.servedDomainCache = servedDomainCache;
-        this.batchOwnerRepository = batchOwnerRepository;
+        this.codeBatchIssuerRepository = codeBatchIssuerRepository;
         this.digitalLinkResolver = digitalLinkResolver;
         this.platform = platform;
     }
@@ -108,7 +108,7 @@ public class BrandDomainFilter implements Filter {
         try {
             return isPublic(path) && !path.startsWith("/c/")
                     ? Optional.empty()
-                    : vendorCodeLookup.redirect(domain, request.getRequestURI(), request.getQueryString());
+                    : thirdPartyCodeLookup.redirect(domain, request.getRequestURI(), request.getQueryString());
         } catch (RuntimeException e) {
             LOG.log(Level.WARNING, "the serials under " + domain.name() + " could not be read", e);
             request.setAttribute(SecurityFilter.BRAND_DOMAIN, domain);
@@ -148,15 +148,15 @@ public class BrandDomainFilter implements Filter {
     private Stream<OrganisationId> brandsNamed(HttpServletRequest request, String path) {
         Matcher media = MEDIA.matcher(path);
         if (media.lookingAt()) {
-            return batchOwnerRepository.owner(media.group(1)).stream();
+            return codeBatchIssuerRepository.owner(media.group(1)).stream();
         }
         if (path.startsWith(HiddenCodeUrl.PATH)) {
-            return ScannedLabelText.code(path).flatMap(code -> batchOwnerRepository.owner(code.ref())).stream();
+            return ScannedLabelText.code(path).flatMap(code -> codeBatchIssuerRepository.owner(code.ref())).stream();
         }
         Optional<OrganisationId> ofCode = ItemPageAddress.ofPath(
                         BEFORE_CODE.matcher(request.getRequestURI()).replaceFirst(""))
                 .flatMap(address -> Code.read(address.serial()).or(() -> ScannedLabelText.code(address.serial())))
-                .flatMap(code -> batchOwnerRepository.owner(code.ref()));
+                .flatMap(code -> codeBatchIssuerRepository.owner(code.ref()));
         Matcher product = PRODUCT.matcher(path);
         if (!product.find() || (ofCode.isPresent() && !asksForLinks(request))) {
             return ofCode.stream();

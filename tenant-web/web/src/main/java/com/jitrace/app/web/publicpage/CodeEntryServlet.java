@@ -1,6 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.consumer.report.ReportKind;
+import com.jitrace.app.consumer.report.ProblemReportKind;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.governance.branddomain.ServedDomainCache;
@@ -34,14 +34,14 @@ public class CodeEntryServlet extends HttpServlet {
 
     private final transient ForeignLinkDetector foreignLinkDetector;
     private final transient AnonymousRateLimits rateLimits;
-    private final transient VendorCodeLookup vendorCodeLookup;
+    private final transient ThirdPartyCodeLookup thirdPartyCodeLookup;
 
     @Inject
     public CodeEntryServlet(
             ForeignLinkDetector foreignLinkDetector,
             AnonymousRateLimits rateLimits,
-            VendorCodeLookup vendorCodeLookup) {
-        this.vendorCodeLookup = vendorCodeLookup;
+            ThirdPartyCodeLookup thirdPartyCodeLookup) {
+        this.thirdPartyCodeLookup = thirdPartyCodeLookup;
         this.foreignLinkDetector = foreignLinkDetector;
         this.rateLimits = rateLimits;
     }
@@ -53,8 +53,9 @@ public class CodeEntryServlet extends HttpServlet {
         String typed =
                 Optional.ofNullable(request.getParameter("code")).orElse("").trim();
         Texts text = Texts.in(language);
-        Optional<VendorCodeLookup.Lookup> adopted = vendorCodeLookup.look(BrandDomainFilter.domainOf(request), typed);
-        Optional<String> page = adopted.flatMap(VendorCodeLookup.Lookup::page);
+        Optional<ThirdPartyCodeLookup.Lookup> adopted =
+                thirdPartyCodeLookup.look(BrandDomainFilter.domainOf(request), typed);
+        Optional<String> page = adopted.flatMap(ThirdPartyCodeLookup.Lookup::page);
         if (page.isEmpty() && CodeLookup.isHiddenCodeAlone(typed)) {
             // the advice gets an address without the hidden code, because a consumer may share it
             response.setStatus(HttpServletResponse.SC_SEE_OTHER);
@@ -104,13 +105,13 @@ public class CodeEntryServlet extends HttpServlet {
                         text.say("start.foreign.head", link.host()),
                         text.say("start.foreign.text")
                                 + (link.reported() ? " " + text.say("start.foreign.reported") : ""),
-                        report(code.orElseGet(() -> noCode(link.host())), ReportKind.FOREIGN_LINK, text),
+                        report(code.orElseGet(() -> noCode(link.host())), ProblemReportKind.FOREIGN_LINK, text),
                         code.map(known -> known.path() + "?lang="
                                         + text.language().tag())
                                 .orElse("")));
     }
 
-    private static Remark withoutItem(VendorCodeLookup.Lookup none, String typed, Texts text) {
+    private static Remark withoutItem(ThirdPartyCodeLookup.Lookup none, String typed, Texts text) {
         String key = none.guessable() ? "verdict.UNKNOWN.guessable" : "verdict.UNKNOWN";
         return new Remark(
                 none.guessable() ? "grey" : "red",
@@ -125,7 +126,7 @@ public class CodeEntryServlet extends HttpServlet {
                 "grey",
                 text.say("start.hidden.head"),
                 text.say("start.hidden.text"),
-                report(noCode(""), ReportKind.CODE_MISSING, text),
+                report(noCode(""), ProblemReportKind.CODE_MISSING, text),
                 "");
     }
 
@@ -135,11 +136,14 @@ public class CodeEntryServlet extends HttpServlet {
                         "grey",
                         text.say("start.barcode.head"),
                         text.say("start.barcode.text"),
-                        report(new ItemPageAddress(Optional.of(gtin.value()), "-"), ReportKind.CODE_MISSING, text),
+                        report(
+                                new ItemPageAddress(Optional.of(gtin.value()), "-"),
+                                ProblemReportKind.CODE_MISSING,
+                                text),
                         ""));
     }
 
-    private static String report(ItemPageAddress code, ReportKind kind, Texts text) {
+    private static String report(ItemPageAddress code, ProblemReportKind kind, Texts text) {
         return "/report" + code.path() + "?kind=" + kind + "&lang="
                 + text.language().tag();
     }

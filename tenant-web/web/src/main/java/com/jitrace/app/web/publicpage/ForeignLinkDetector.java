@@ -92,6 +92,6 @@ public class ForeignLinkDetector {
         VerdictSnapshotService.Fixed verdict =
                 verdictSnapshotService.fix(code.gtin(), code.serial(), CheckLocation.NONE, language);
         return problemReportService.reportLink(
-                new ReportAddress(code, "", false).subject(verdict.seen()), host, verdict.answered());
+                new ProblemReportUrl(code, "", false).subject(verdict.seen()), host, verdict.answered());
     }
 }

@@ -2,7 +2,7 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.hiddencode.HiddenCodeService;
 import com.jitrace.app.consumer.ownership.OwnableItem;
-import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.HiddenCodeUrl;
 import com.jitrace.app.organisation.credential.SecretText;
@@ -52,11 +52,11 @@ public class HiddenCodeForm {
         this.limiter = limiter;
     }
 
-    void noteScan(OwnableItem item, HiddenCodeUrl link, PageVisit visit) {
+    void noteScan(OwnableItem item, HiddenCodeUrl link, CheckVisitorData visit) {
         hiddenCodes.noteScan(item, link.hiddenCode().reveal(), visit);
     }
 
-    Attempt submit(OwnableItem item, ItemPageParameters asked, PageVisit visit, HttpServletRequest request) {
+    Attempt submit(OwnableItem item, ItemPageParameters asked, CheckVisitorData visit, HttpServletRequest request) {
         if (limiter.ask(visit.address(), item.id(), "") != CodeGuessLimiter.Price.FREE) {
             return Attempt.refused(429, "voucher.wait");
         }

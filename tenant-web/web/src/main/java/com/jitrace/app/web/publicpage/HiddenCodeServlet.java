@@ -2,7 +2,7 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnableItemFinder;
-import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.goods.code.HiddenCodeUrl;
 import com.jitrace.app.goods.code.ScannedLabelText;
@@ -68,7 +68,7 @@ public class HiddenCodeServlet extends HttpServlet {
 
     /** The answer is the same for any code, so that it helps nobody to guess one. */
     private void follow(HiddenCodeUrl link, HttpServletRequest request, HttpServletResponse response) {
-        PageVisit visit = ItemServlet.visit(request);
+        CheckVisitorData visit = ItemServlet.visit(request);
         if (visit.person()) {
             ownableItemFinder.findIfReachable(link.code().value()).ifPresent(item -> form.noteScan(item, link, visit));
         }
@@ -89,7 +89,7 @@ public class HiddenCodeServlet extends HttpServlet {
         }
         Verdict before = item.get().verdict();
         boolean opens = before.standing().seal().isIntact();
-        PageVisit visit = ItemServlet.visit(request);
+        CheckVisitorData visit = ItemServlet.visit(request);
         if (opens) {
             visit = visit.withBrowser(cookies.rememberBrowser(request, response));
         }

@@ -3,7 +3,7 @@ package com.jitrace.app.web.publicpage;
 import com.jitrace.app.consumer.page.BrandContent;
 import com.jitrace.app.consumer.pagefact.PublishedItemFact;
 import com.jitrace.app.consumer.verification.PackPageContent;
-import com.jitrace.app.consumer.verification.PlaceWording;
+import com.jitrace.app.consumer.verification.PlaceComparisonWording;
 import com.jitrace.app.consumer.verification.SampleVerdicts;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictState;
@@ -260,7 +260,7 @@ public final class ItemPage {
         return PLACE_MATTERS.contains(verdict.state()) && wording.places().isComparable();
     }
 
-    public PlaceWording placeWords() {
+    public PlaceComparisonWording placeWords() {
         return wording.places();
     }
 
@@ -268,8 +268,8 @@ public final class ItemPage {
         return new VerdictCard(wording, asked);
     }
 
-    public SealSection sealSection() {
-        return new SealSection(wording, brand.hasHiddenCode(), asked);
+    public ItemOpenedButtonSection sealSection() {
+        return new ItemOpenedButtonSection(wording, brand.hasHiddenCode(), asked);
     }
 
     public OwnerAppLinks owning() {
@@ -294,8 +294,8 @@ public final class ItemPage {
         return verdict.reference();
     }
 
-    public ReasonsSection reasonsSection() {
-        return new ReasonsSection(verdict, text, wording);
+    public VerdictReasonsSection reasonsSection() {
+        return new VerdictReasonsSection(verdict, text, wording);
     }
 
     public JourneySection journeySection() {

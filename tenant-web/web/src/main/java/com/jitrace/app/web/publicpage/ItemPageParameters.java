@@ -1,6 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.consumer.verification.ConsumerLocations;
+import com.jitrace.app.consumer.verification.ConsumerPlaceCodeParser;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.geo.Countries;
 import com.jitrace.app.geo.Regions;
@@ -63,8 +63,8 @@ record ItemPageParameters(
     /** A code that is not known is left out, so that an old or damaged link still gives the verdict. */
     static CheckLocation locationIn(UnaryOperator<@Nullable String> parameter) {
         return Optional.ofNullable(parameter.apply("near"))
-                .flatMap(codes -> ConsumerLocations.near(List.of(codes.split(",", -1))))
-                .or(() -> Optional.ofNullable(parameter.apply("division")).flatMap(ConsumerLocations::ofDivision))
+                .flatMap(codes -> ConsumerPlaceCodeParser.near(List.of(codes.split(",", -1))))
+                .or(() -> Optional.ofNullable(parameter.apply("division")).flatMap(ConsumerPlaceCodeParser::ofDivision))
                 .or(() -> Optional.ofNullable(parameter.apply("region"))
                         .flatMap(typed ->
                                 Regions.code(typed).or(() -> Optional.of(typed).filter(Countries::known)))

@@ -2,7 +2,7 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.availability.ScanVerdictService;
 import com.jitrace.app.consumer.resolver.DigitalLink;
-import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.goods.code.BaseUrl;
@@ -97,8 +97,8 @@ public class ItemServlet extends HttpServlet {
         return receipt.isEmpty() ? Optional.empty() : Optional.of(asked.link("tap=" + receipt));
     }
 
-    static PageVisit visit(HttpServletRequest request) {
-        return PageVisit.of(request.getMethod(), ClientAddress.of(request), request::getHeader)
+    static CheckVisitorData visit(HttpServletRequest request) {
+        return CheckVisitorData.of(request.getMethod(), ClientAddress.of(request), request::getHeader)
                 .withGuess(GeolocationSources.guess(request))
                 .withTap(ItemPageParameters.tapIn(request::getParameter))
                 .withBrowser(HiddenCodeCookies.browserSecret(request));
@@ -106,7 +106,7 @@ public class ItemServlet extends HttpServlet {
 
     private void show(ItemPageParameters asked, HttpServletRequest request, HttpServletResponse response)
             throws ServletException, IOException {
-        PageVisit visit = visit(request);
+        CheckVisitorData visit = visit(request);
         ItemPageAddress address = asked.address();
         Verdict verdict = scanVerdictService.check(address.gtin(), address.serial(), asked.location(), visit);
         if (verdict.state() == VerdictState.UNKNOWN

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.consumer.verification.PlaceWording;
+import com.jitrace.app.consumer.verification.PlaceComparisonWording;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.geo.AreaHierarchy;
@@ -8,7 +8,7 @@ import com.jitrace.app.geo.Regions;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.transport.EndedTransportQueries.LastPosition;
-import com.jitrace.app.sync.readmodel.PartnerReportedSteps;
+import com.jitrace.app.sync.readmodel.MovementOnBehalfDetector;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.publicpage.ItemPage.Fact;
 import java.util.ArrayList;
@@ -85,7 +85,7 @@ public final class JourneySection {
     public List<Stop> journey() {
         List<Verdict.Step> steps = verdict.journey();
         List<Stop> stops = new ArrayList<>();
-        PartnerReportedSteps reported = new PartnerReportedSteps(verdict.events());
+        MovementOnBehalfDetector reported = new MovementOnBehalfDetector(verdict.events());
         for (int i : shown()) {
             Verdict.Step step = steps.get(i);
             boolean forPartner = !reported.partner(i).isEmpty();
@@ -110,7 +110,7 @@ public final class JourneySection {
 
     /** The indices of the steps that are stops. */
     private List<Integer> shown() {
-        PartnerReportedSteps reported = new PartnerReportedSteps(verdict.events());
+        MovementOnBehalfDetector reported = new MovementOnBehalfDetector(verdict.events());
         return IntStream.range(0, verdict.journey().size())
                 .filter(at -> !reported.isMeans(at))
                 .boxed()
@@ -158,7 +158,7 @@ public final class JourneySection {
     private List<JourneyMap.Place> furtherPlaces() {
         List<JourneyMap.Place> places = new ArrayList<>();
         verdict.comparison().destination().stream()
-                .limit(PlaceWording.DESTINATIONS_NAMED_MAX)
+                .limit(PlaceComparisonWording.DESTINATIONS_NAMED_MAX)
                 .forEach(area -> places.add(new JourneyMap.Place(
                         JourneyMap.Kind.TO, area, places.isEmpty() ? Regions.shortName(area, text.language()) : "")));
         lastPosition.ifPresent(last -> places.add(new JourneyMap.Place(JourneyMap.Kind.GPS, last.city(), "")));

@@ -6,7 +6,7 @@ import com.jitrace.app.goods.media.MediaFileFinder;
 import com.jitrace.app.goods.media.Picture;
 import com.jitrace.app.goods.media.PictureService;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.projection.BatchOwnerRepository;
+import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
@@ -36,18 +36,18 @@ public class MediaServlet extends HttpServlet {
             Pattern.compile("/([0-9A-HJKMNP-TV-Z]{5})/([0-9]{1,8})/([0-9a-f]{64})\\.(jpg|pdf)");
 
     private final transient PublicItemFileService publicItemFileService;
-    private final transient BatchOwnerRepository batchOwnerRepository;
+    private final transient CodeBatchIssuerRepository codeBatchIssuerRepository;
     private final transient PictureService pictureService;
     private final transient MediaFileFinder mediaFileFinder;
 
     @Inject
     public MediaServlet(
-            BatchOwnerRepository batchOwnerRepository,
+            CodeBatchIssuerRepository codeBatchIssuerRepository,
             PictureService pictureService,
             MediaFileFinder mediaFileFinder,
             PublicItemFileService publicItemFileService) {
         this.publicItemFileService = publicItemFileService;
-        this.batchOwnerRepository = batchOwnerRepository;
+        this.codeBatchIssuerRepository = codeBatchIssuerRepository;
         this.pictureService = pictureService;
         this.mediaFileFinder = mediaFileFinder;
     }
@@ -55,7 +55,8 @@ public class MediaServlet extends HttpServlet {
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         Matcher path = PATH.matcher(Optional.ofNullable(request.getPathInfo()).orElse(""));
-        Optional<OrganisationId> brand = path.matches() ? batchOwnerRepository.owner(path.group(1)) : Optional.empty();
+        Optional<OrganisationId> brand =
+                path.matches() ? codeBatchIssuerRepository.owner(path.group(1)) : Optional.empty();
         boolean given = brand.isPresent()
                 && (PICTURE.equals(path.group(4))
                         ? isPictureGiven(brand.get(), path, response)
@@ -74,7 +75,8 @@ public class MediaServlet extends HttpServlet {
     private boolean isItemFileGiven(HttpServletRequest request, HttpServletResponse response) throws IOException {
         Matcher path =
                 OF_ITEM.matcher(Optional.ofNullable(request.getPathInfo()).orElse(""));
-        Optional<OrganisationId> brand = path.matches() ? batchOwnerRepository.owner(path.group(1)) : Optional.empty();
+        Optional<OrganisationId> brand =
+                path.matches() ? codeBatchIssuerRepository.owner(path.group(1)) : Optional.empty();
         Optional<MediaFile> file = brand.flatMap(owner -> publicItemFileService.find(
                         owner, path.group(1), Integer.parseInt(path.group(2)), path.group(3)))
                 .filter(found -> found.kind().ending().equals(path.group(4)));

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.report.ProblemReport;
-import com.jitrace.app.consumer.report.ReportKind;
-import com.jitrace.app.consumer.report.ReportStatus;
+import com.jitrace.app.consumer.report.ProblemReportKind;
+import com.jitrace.app.consumer.report.ProblemReportStatus;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.geo.Regions;
@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 /** The data of a report's form or status page in one language. */
 public final class ProblemReportFormPage {
 
-    private final ReportAddress address;
+    private final ProblemReportUrl address;
     private final Texts text;
-    private @Nullable ReportKind kind;
+    private @Nullable ProblemReportKind kind;
     private @Nullable ProblemReport report;
     private List<String> faults = List.of();
     private String details = "";
@@ -27,14 +27,14 @@ public final class ProblemReportFormPage {
     private String city = "";
     private CheckLocation proposed = CheckLocation.NONE;
 
-    ProblemReportFormPage(ReportAddress address, Language language) {
+    ProblemReportFormPage(ProblemReportUrl address, Language language) {
         this.address = address;
         this.text = Texts.in(language);
     }
 
     public record Choice(String id, String words) {}
 
-    void about(ReportKind kind) {
+    void about(ProblemReportKind kind) {
         this.kind = kind;
     }
 
@@ -73,7 +73,7 @@ public final class ProblemReportFormPage {
     }
 
     public List<Choice> kinds() {
-        return Arrays.stream(ReportKind.values())
+        return Arrays.stream(ProblemReportKind.values())
                 .map(one -> new Choice(one.name(), text.say("report.kind." + one)))
                 .toList();
     }
@@ -109,7 +109,7 @@ public final class ProblemReportFormPage {
     /** Whether the consumer can still leave contact data. */
     public boolean isReachAsked() {
         return report != null
-                && report.status() != ReportStatus.CLOSED
+                && report.status() != ProblemReportStatus.CLOSED
                 && report.contact().isEmpty();
     }
 

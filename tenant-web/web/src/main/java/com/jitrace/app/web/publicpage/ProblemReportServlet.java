@@ -1,9 +1,9 @@
 package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportDescription;
+import com.jitrace.app.consumer.report.ProblemReportKind;
 import com.jitrace.app.consumer.report.ProblemReportService;
-import com.jitrace.app.consumer.report.ReportDescription;
-import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportedPlace;
 import com.jitrace.app.consumer.reportpdf.VerdictSnapshotService;
 import com.jitrace.app.limit.NoFreeSlotException;
@@ -60,7 +60,7 @@ public class ProblemReportServlet extends HttpServlet {
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response)
             throws ServletException, IOException {
-        Optional<ReportAddress> address = ReportAddress.ofPath(request.getRequestURI());
+        Optional<ProblemReportUrl> address = ProblemReportUrl.ofPath(request.getRequestURI());
         if (address.isEmpty()) {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);
             return;
@@ -75,7 +75,7 @@ public class ProblemReportServlet extends HttpServlet {
             }
         }
         if (address.get().token().isEmpty()) {
-            ReportKind.named(text(request, "kind")).ifPresent(page::about);
+            ProblemReportKind.named(text(request, "kind")).ifPresent(page::about);
             page.propose(ItemPageParameters.locationIn(request::getParameter));
         } else {
             Optional<ProblemReport> report = problemReportService.find(
@@ -92,7 +92,7 @@ public class ProblemReportServlet extends HttpServlet {
     @Override
     protected void doPost(HttpServletRequest request, HttpServletResponse response)
             throws ServletException, IOException {
-        Optional<ReportAddress> address = ReportAddress.ofPath(request.getRequestURI());
+        Optional<ProblemReportUrl> address = ProblemReportUrl.ofPath(request.getRequestURI());
         if (address.isEmpty() || address.get().paper()) {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);
         } else if (address.get().token().isEmpty()) {
@@ -104,10 +104,10 @@ public class ProblemReportServlet extends HttpServlet {
         }
     }
 
-    private void take(HttpServletRequest request, HttpServletResponse response, ReportAddress address)
+    private void take(HttpServletRequest request, HttpServletResponse response, ProblemReportUrl address)
             throws ServletException, IOException {
         ProblemReportFormPage page = new ProblemReportFormPage(address, ItemServlet.chosen(request));
-        Optional<ReportKind> kind = ReportKind.named(text(request, "kind"));
+        Optional<ProblemReportKind> kind = ProblemReportKind.named(text(request, "kind"));
         if (kind.isEmpty()) {
             page.refuse(List.of("report.choose-kind"));
             response.setStatus(UNPROCESSABLE);
@@ -130,7 +130,7 @@ public class ProblemReportServlet extends HttpServlet {
             show(request, response, page);
             return;
         }
-        ReportDescription words = new ReportDescription(
+        ProblemReportDescription words = new ProblemReportDescription(
                 kind.get(),
                 text(request, "details"),
                 text(request, "shop"),
@@ -163,7 +163,7 @@ public class ProblemReportServlet extends HttpServlet {
         }
     }
 
-    private void erase(HttpServletRequest request, HttpServletResponse response, ReportAddress address)
+    private void erase(HttpServletRequest request, HttpServletResponse response, ProblemReportUrl address)
             throws IOException {
         if (problemReportService.erase(address.subject(""), address.token())) {
             go(response, new ProblemReportFormPage(address, ItemServlet.chosen(request)), address.token());
@@ -172,7 +172,7 @@ public class ProblemReportServlet extends HttpServlet {
         }
     }
 
-    private void reach(HttpServletRequest request, HttpServletResponse response, ReportAddress address)
+    private void reach(HttpServletRequest request, HttpServletResponse response, ProblemReportUrl address)
             throws ServletException, IOException {
         ProblemReportFormPage page = new ProblemReportFormPage(address, ItemServlet.chosen(request));
         if (problemReportService.reach(address.subject(""), address.token(), text(request, "contact"))) {

@@ -4,11 +4,11 @@ import com.jitrace.app.consumer.campaign.VoucherOffer;
 import com.jitrace.app.consumer.page.BrandContent;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.goods.catalogue.BrandAppearance;
-import com.jitrace.app.goods.catalogue.BrandLink;
 import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import com.jitrace.app.goods.catalogue.BrandText;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductMediaLink;
+import com.jitrace.app.goods.catalogue.ProductWebLink;
 import com.jitrace.app.goods.code.IssuedItem;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,12 +74,12 @@ public final class ProductSection {
     }
 
     /** Of each type, those in the reader's language. */
-    public List<BrandLink> links() {
+    public List<ProductWebLink> links() {
         return wording.verdict().product().map(ProductData::links).orElse(List.of()).stream()
-                .collect(Collectors.groupingBy(BrandLink::type, LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(ProductWebLink::type, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .flatMap(ofType -> forReader(ofType, BrandLink::language))
+                .flatMap(ofType -> forReader(ofType, ProductWebLink::language))
                 .toList();
     }
 

@@ -46,7 +46,7 @@ class ReportPdfServer {
     }
 
     /** Sends the PDF; when the client must wait, sends only the status and the time. */
-    Answered answer(HttpServletRequest request, HttpServletResponse response, ReportAddress address)
+    Answered answer(HttpServletRequest request, HttpServletResponse response, ProblemReportUrl address)
             throws IOException {
         long wait = rateLimits.drawPaper(ClientAddress.of(request));
         if (wait > 0) {

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.limit.NoFreeSlotException;
-import com.jitrace.app.supply.purchasing.PartOrderLinkService;
 import com.jitrace.app.supply.purchasing.SupplierSheetUploadService;
+import com.jitrace.app.supply.purchasing.SupplierUploadLinkService;
 import com.jitrace.app.supply.registration.SupplierSheetColumns;
 import com.jitrace.app.sync.chainstatus.ChainUnavailableException;
 import com.jitrace.app.table.ImportTableLimits;
@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Takes a supplier's sheet and certificates for one order, without an account, a cookie or a script. The address has a secret token. */
-@WebServlet(PartOrderLinkService.PATH + "*")
+@WebServlet(SupplierUploadLinkService.PATH + "*")
 @MultipartConfig(maxRequestSize = 51L << 20, fileSizeThreshold = 1 << 20)
 public class SupplierSheetServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
@@ -34,16 +34,16 @@ public class SupplierSheetServlet extends HttpServlet {
     private static final int FAULTS_SHOWN_MAX = 50;
     private static final String TEMPLATE = "/template.csv";
 
-    private final transient PartOrderLinkService partOrderLinkService;
+    private final transient SupplierUploadLinkService supplierUploadLinkService;
     private final transient SupplierSheetUploadService supplierSheetUploadService;
     private final transient Templates templates;
 
     @Inject
     public SupplierSheetServlet(
-            PartOrderLinkService partOrderLinkService,
+            SupplierUploadLinkService supplierUploadLinkService,
             SupplierSheetUploadService supplierSheetUploadService,
             Templates templates) {
-        this.partOrderLinkService = partOrderLinkService;
+        this.supplierUploadLinkService = supplierUploadLinkService;
         this.supplierSheetUploadService = supplierSheetUploadService;
         this.templates = templates;
     }
@@ -51,7 +51,7 @@ public class SupplierSheetServlet extends HttpServlet {
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         Texts texts = ItemServlet.consoleTexts(request);
-        Optional<PartOrderLinkService.OpenLink> link = open(request);
+        Optional<SupplierUploadLinkService.OpenLink> link = open(request);
         if (link.isPresent() && request.getRequestURI().endsWith(TEMPLATE)) {
             response.setContentType("text/csv; charset=utf-8");
             response.setHeader("Content-Disposition", "attachment; filename=\"parts.csv\"");
@@ -66,7 +66,7 @@ public class SupplierSheetServlet extends HttpServlet {
     protected void doPost(HttpServletRequest request, HttpServletResponse response)
             throws IOException, ServletException {
         // the link comes first, because reading a parameter stores the uploaded files
-        Optional<PartOrderLinkService.OpenLink> link = open(request);
+        Optional<SupplierUploadLinkService.OpenLink> link = open(request);
         if (link.isEmpty()) {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);
             return;
@@ -113,8 +113,8 @@ public class SupplierSheetServlet extends HttpServlet {
         }
     }
 
-    private SupplierSheetUploadService.Upload upload(HttpServletRequest request, PartOrderLinkService.OpenLink link)
-            throws IOException, ServletException {
+    private SupplierSheetUploadService.Upload upload(
+            HttpServletRequest request, SupplierUploadLinkService.OpenLink link) throws IOException, ServletException {
         Optional<Part> sheet = part(request, "sheet");
         if (sheet.isEmpty()) {
             return new SupplierSheetUploadService.Upload(SaveResult.NotStored.of("", "products.no-file"), List.of());
@@ -134,8 +134,8 @@ public class SupplierSheetServlet extends HttpServlet {
                 : Optional.empty();
     }
 
-    private Optional<PartOrderLinkService.OpenLink> open(HttpServletRequest request) {
-        return partOrderLinkService.open(Objects.requireNonNullElse(request.getPathInfo(), "/")
+    private Optional<SupplierUploadLinkService.OpenLink> open(HttpServletRequest request) {
+        return supplierUploadLinkService.open(Objects.requireNonNullElse(request.getPathInfo(), "/")
                 .replace(TEMPLATE, "")
                 .replace("/", ""));
     }
@@ -144,7 +144,7 @@ public class SupplierSheetServlet extends HttpServlet {
             HttpServletRequest request,
             HttpServletResponse response,
             Texts texts,
-            Optional<PartOrderLinkService.OpenLink> link,
+            Optional<SupplierUploadLinkService.OpenLink> link,
             List<String> done,
             List<String> faults)
             throws IOException {

@@ -33,7 +33,7 @@ final class RequestBodyValidator {
         static List<Field> of(Class<?> record) {
             return Stream.of(record.getRecordComponents())
                     .map(component -> new Field(
-                            FieldNames.of(component),
+                            JsonFieldNames.of(component),
                             component.getGenericType(),
                             component.getType() == Optional.class))
                     .toList();

@@ -125,7 +125,7 @@ public final class RestResponses {
 
     private static SubmissionAccepted submitted(RecordingResult.Waiting waiting, Language language) {
         return new SubmissionAccepted(
-                waiting.outboxIds(), Optional.of(waiting.items()), FindingResponse.of(waiting, language));
+                waiting.outboxIds(), Optional.of(waiting.items()), IndustryPackFindingResponse.of(waiting, language));
     }
 
     private static Fault fault(MovementRefusal refusal, List<String> sent, Texts texts) {

@@ -10,4 +10,4 @@ public record SubmissionAccepted(
         List<Long> submissions,
 
         @Schema(description = "How many items it concerns") Optional<Integer> items,
-        Optional<List<FindingResponse>> findings) {}
+        Optional<List<IndustryPackFindingResponse>> findings) {}

@@ -30,7 +30,7 @@ public class SdkServlet extends HttpServlet {
             "An id has 2 to 31 lower-case letters, digits and hyphens, and begins with a letter.");
 
     private final transient Map<String, byte[]> files = SdkArchive.read("files.zip");
-    private final transient PackTemplate template = new PackTemplate();
+    private final transient IndustryPackProjectTemplate template = new IndustryPackProjectTemplate();
 
     @Inject
     private transient WebSettings settings;
@@ -54,8 +54,8 @@ public class SdkServlet extends HttpServlet {
     }
 
     private void sendTemplate(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        String id = Objects.requireNonNullElse(request.getParameter("id"), PackTemplate.SAMPLE_ID);
-        if (id.matches(PackTemplate.ID_PATTERN)) {
+        String id = Objects.requireNonNullElse(request.getParameter("id"), IndustryPackProjectTemplate.SAMPLE_ID);
+        if (id.matches(IndustryPackProjectTemplate.ID_PATTERN)) {
             send(template.zip(id, settings.baseUrl()), "application/zip", response);
         } else {
             ProblemWriter.answer(request, response, HttpRefusal.of(WRONG_ID));
@@ -75,7 +75,7 @@ public class SdkServlet extends HttpServlet {
                         "text",
                         Texts.in(language),
                         "idPattern",
-                        PackTemplate.ID_PATTERN,
+                        IndustryPackProjectTemplate.ID_PATTERN,
                         "repository",
                         settings.baseUrl() + "/sdk/maven",
                         "artifacts",

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.security;
 
-import com.jitrace.app.exchange.epcis.format.LimitedDocumentStream;
+import com.jitrace.app.exchange.epcis.format.LimitedEpcisDocumentStream;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import java.util.regex.Pattern;
 
@@ -15,7 +15,7 @@ final class EpcisPaths {
     }
 
     /** Events list codes, so the key of a till or of a report reads none. */
-    static ApiKeyScope scope(RequestRuleInput asked) {
+    static ApiKeyScope scope(HttpRequestGuardInput asked) {
         boolean captures =
                 CAPTURE.matcher(asked.path()).matches() || (asked.path().equals("/epcis/events") && !asked.reads());
         return captures ? ApiKeyScope.CAPTURE : ApiKeyScope.EXCHANGE;
@@ -23,8 +23,10 @@ final class EpcisPaths {
 
     static long bodyBytesMax(String path) {
         if (path.startsWith("/epcis/capture")) {
-            return LimitedDocumentStream.DOCUMENT_BYTES_MAX;
+            return LimitedEpcisDocumentStream.DOCUMENT_BYTES_MAX;
         }
-        return path.startsWith("/epcis/events") ? LimitedDocumentStream.EVENT_BYTES_MAX : BodyRule.DEFAULT_BYTES_MAX;
+        return path.startsWith("/epcis/events")
+                ? LimitedEpcisDocumentStream.EVENT_BYTES_MAX
+                : RequestBodySizeRule.DEFAULT_BYTES_MAX;
     }
 }

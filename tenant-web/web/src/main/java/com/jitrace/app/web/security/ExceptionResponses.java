@@ -74,7 +74,7 @@ final class ExceptionResponses {
                 return unreadable(String.valueOf(unreadable.getMessage()));
             }
             if (cause instanceof LimitedBodyStream.TooLarge large) {
-                return BodyRule.tooLarge(large.bytesMax());
+                return RequestBodySizeRule.tooLarge(large.bytesMax());
             }
             if (cause instanceof ConstraintViolationException broken && broken.getErrorCode() == DUPLICATE_KEY) {
                 return savedMeanwhile(thrown);
@@ -87,7 +87,7 @@ final class ExceptionResponses {
             if (name.equals("IllegalStateException")
                     && String.valueOf(cause.getMessage()).contains("size")
                     && String.valueOf(cause.getMessage()).contains("exceed")) {
-                return BodyRule.tooLarge(BodyRule.UPLOAD_BYTES_MAX);
+                return RequestBodySizeRule.tooLarge(RequestBodySizeRule.UPLOAD_BYTES_MAX);
             }
             if (BAD_INPUT.contains(name) || cause.getClass().getName().equals(INVALID_VALUE)) {
                 return HttpRefusal.of(Problem.of(400));

@@ -10,7 +10,7 @@ import java.util.Set;
  * Accepts requests only for the public address, and for this machine's own names with the server's port, which local proxies and monitors use. A
  * foreign domain that points to this server gets neither pages nor data.
  */
-final class HostRule implements RequestRule {
+final class HostRule implements HttpRequestGuard {
     private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "[::1]");
 
     /** Public paths that are answered under any name: monitors ask by IP address, and the page of a refusal needs its style sheet. */
@@ -41,7 +41,7 @@ final class HostRule implements RequestRule {
     }
 
     @Override
-    public Optional<HttpRefusal> refuse(RequestRuleInput asked) {
+    public Optional<HttpRefusal> refuse(HttpRequestGuardInput asked) {
         if (asked.host().isBlank()) {
             return Optional.of(HttpRefusal.of(new Problem(400, "HOST", "Host missing", "Send a Host header.")));
         }

@@ -94,7 +94,7 @@ public class IdempotencyFilter implements Filter {
             return;
         }
 
-        try (RepeatableRequest repeatable = new RepeatableRequest(request)) {
+        try (RereadableBodyRequest repeatable = new RereadableBodyRequest(request)) {
             once(
                     repeatable,
                     response,
@@ -104,7 +104,7 @@ public class IdempotencyFilter implements Filter {
     }
 
     private void once(
-            RepeatableRequest request, HttpServletResponse response, FilterChain chain, IdempotentRequest keyed)
+            RereadableBodyRequest request, HttpServletResponse response, FilterChain chain, IdempotentRequest keyed)
             throws IOException, ServletException {
         IdempotencyKeyState state = SALES.contains(path(request))
                 ? idempotencyKeyService.openUnread(keyed)
@@ -192,7 +192,7 @@ public class IdempotencyFilter implements Filter {
         ProblemWriter.answer(request, response, HttpRefusal.of(problem));
     }
 
-    private static String hash(RepeatableRequest request) throws IOException {
+    private static String hash(RereadableBodyRequest request) throws IOException {
         try {
             MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
             String head = String.join(

@@ -17,7 +17,7 @@ final class KeyScopes {
     }
 
     /** @param presented the scopes of the key in the request, or null when there is none */
-    Optional<HttpRefusal> refuse(RequestRuleInput asked, @Nullable Object presented) {
+    Optional<HttpRefusal> refuse(HttpRequestGuardInput asked, @Nullable Object presented) {
         if (!(presented instanceof Set<?> scopes)) {
             return Optional.empty();
         }
@@ -26,7 +26,7 @@ final class KeyScopes {
                 : refused("An API key is for programs: use it under /api/.");
     }
 
-    ApiKeyScope needed(RequestRuleInput asked) {
+    ApiKeyScope needed(HttpRequestGuardInput asked) {
         if (EpcisPaths.contains(asked.path())) {
             return EpcisPaths.scope(asked);
         }

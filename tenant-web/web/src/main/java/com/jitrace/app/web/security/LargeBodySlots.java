@@ -25,18 +25,20 @@ final class LargeBodySlots {
     }
 
     /** Waits for a slot if the request needs one; throws {@link com.jitrace.app.limit.NoFreeSlotException}. */
-    MemoryWorkSlots.Slot admit(RequestRuleInput asked, long bodyBytesMax, boolean signedIn) {
+    MemoryWorkSlots.Slot admit(HttpRequestGuardInput asked, long bodyBytesMax, boolean signedIn) {
         if (!isLarge(asked, bodyBytesMax)) {
             return () -> {};
         }
         return signedIn ? ofCallers.take() : ofVisitors.take();
     }
 
-    private static boolean isLarge(RequestRuleInput asked, long limit) {
+    private static boolean isLarge(HttpRequestGuardInput asked, long limit) {
         // documents and videos go to a file while they come
-        if (asked.reads() || limit == BodyRule.MEDIA_BYTES_MAX) {
+        if (asked.reads() || limit == RequestBodySizeRule.MEDIA_BYTES_MAX) {
             return false;
         }
-        return asked.contentLength() < 0 ? limit > BodyRule.FORM_BYTES_MAX : asked.contentLength() > SMALL_BYTES_MAX;
+        return asked.contentLength() < 0
+                ? limit > RequestBodySizeRule.FORM_BYTES_MAX
+                : asked.contentLength() > SMALL_BYTES_MAX;
     }
 }

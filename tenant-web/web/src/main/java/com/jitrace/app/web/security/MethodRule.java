@@ -1,20 +1,20 @@
 package com.jitrace.app.web.security;
 
-import com.jitrace.app.supply.purchasing.PartOrderLinkService;
+import com.jitrace.app.supply.purchasing.SupplierUploadLinkService;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
 /** The methods that each path accepts; others are answered with 405 and an Allow header. */
-final class MethodRule implements RequestRule {
+final class MethodRule implements HttpRequestGuard {
     private static final Set<String> READ = Set.of("GET", "HEAD");
     private static final Set<String> RESOLVER = Set.of("GET", "HEAD", "OPTIONS");
     private static final Set<String> READ_AND_POST = Set.of("GET", "HEAD", "POST");
     private static final Set<String> PROGRAM = Set.of("GET", "HEAD", "OPTIONS", "POST", "PUT", "PATCH", "DELETE");
 
     @Override
-    public Optional<HttpRefusal> refuse(RequestRuleInput asked) {
+    public Optional<HttpRefusal> refuse(HttpRequestGuardInput asked) {
         Set<String> allowed = allowed(asked.path());
         return allowed.contains(asked.method())
                 ? Optional.empty()
@@ -33,7 +33,7 @@ final class MethodRule implements RequestRule {
                         || path.startsWith("/report/")
                         || path.startsWith("/passport/")
                         || path.startsWith("/voucher/")
-                        || path.startsWith(PartOrderLinkService.PATH)
+                        || path.startsWith(SupplierUploadLinkService.PATH)
                         || path.startsWith("/h/")
                 ? READ_AND_POST
                 : READ;

@@ -5,10 +5,10 @@ import java.util.Set;
 
 /**
  * Prevents other sites from using a visitor's session (CSRF). A change must come from our own pages, as Origin shows, or Sec-Fetch-Site when a
- * browser sends no Origin. An API request with a session also needs {@value RequestRuleInput#PROGRAM_HEADER}, which a form cannot send. Requests with an
+ * browser sends no Origin. An API request with a session also needs {@value HttpRequestGuardInput#PROGRAM_HEADER}, which a form cannot send. Requests with an
  * API key need none of this.
  */
-final class OriginRule implements RequestRule {
+final class OriginRule implements HttpRequestGuard {
     private static final Set<String> OWN_SITES = Set.of("same-origin", "none");
     private final HostRule hosts;
 
@@ -17,7 +17,7 @@ final class OriginRule implements RequestRule {
     }
 
     @Override
-    public Optional<HttpRefusal> refuse(RequestRuleInput asked) {
+    public Optional<HttpRefusal> refuse(HttpRequestGuardInput asked) {
         if (asked.reads() || asked.withApiKey()) {
             return Optional.empty();
         }
@@ -31,13 +31,14 @@ final class OriginRule implements RequestRule {
             return refused("Changes are taken only from this site's own pages.");
         }
         if (asked.withSession() && asked.forProgram() && !asked.fromProgram()) {
-            return refused("With a session every change needs the header " + RequestRuleInput.PROGRAM_HEADER + ".");
+            return refused(
+                    "With a session every change needs the header " + HttpRequestGuardInput.PROGRAM_HEADER + ".");
         }
         return Optional.empty();
     }
 
     /** The form for a hidden code is also served under a brand's own domain, and the host has been admitted before. */
-    private boolean isOwnOrigin(String origin, RequestRuleInput asked) {
+    private boolean isOwnOrigin(String origin, HttpRequestGuardInput asked) {
         return hosts.isOwnOrigin(origin) || (asked.path().startsWith("/h/") && origin.endsWith("://" + asked.host()));
     }
 

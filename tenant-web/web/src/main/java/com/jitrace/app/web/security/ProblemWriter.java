@@ -46,9 +46,9 @@ public final class ProblemWriter {
     }
 
     static boolean wantsPage(HttpServletRequest request) {
-        String path = RequestRuleInput.from(request).path();
+        String path = HttpRequestGuardInput.from(request).path();
         String accept = Optional.ofNullable(request.getHeader("Accept")).orElse("");
-        return !RequestRuleInput.isForProgram(path) && accept.contains("text/html");
+        return !HttpRequestGuardInput.isForProgram(path) && accept.contains("text/html");
     }
 
     static String page(HttpServletRequest request, HttpRefusal refusal) {
@@ -85,7 +85,7 @@ public final class ProblemWriter {
         Optional<String> accepted = Optional.ofNullable(request.getHeader("Accept-Language"));
         return Languages.isForConsumers(key + ".title")
                         && !SecurityHeaders.isConsole(
-                                RequestRuleInput.from(request).path())
+                                HttpRequestGuardInput.from(request).path())
                 ? Texts.forConsumer(chosen, accepted)
                 : Texts.in(Language.choose(chosen, accepted));
     }

@@ -70,8 +70,8 @@ public class SecurityFilter implements Filter {
     private final GeolocationSources regions;
     private final UnlistedProxyWarning unlistedProxy;
     private final HostRule hosts;
-    private final List<RequestRule> rules;
-    private final BodyRule bodies;
+    private final List<HttpRequestGuard> rules;
+    private final RequestBodySizeRule bodies;
     private final KeyScopes keyScopes;
     private final SecurityHeaders answerHeaders;
     private final SessionGuard sessions;
@@ -85,13 +85,13 @@ public class SecurityFilter implements Filter {
             CurrentUser currentUser,
             RandomGenerator random,
             RestOperations operations) {
-        this.bodies = new BodyRule(operations);
+        this.bodies = new RequestBodySizeRule(operations);
         this.keyScopes = new KeyScopes(operations);
         this.hosts = new HostRule(settings);
         this.proxies = settings.proxies();
         this.regions = settings.regions();
         this.unlistedProxy = new UnlistedProxyWarning(proxies);
-        this.rules = List.of(new PathRule(), new MethodRule(), bodies, new OriginRule(hosts));
+        this.rules = List.of(new RequestPathGuard(), new MethodRule(), bodies, new OriginRule(hosts));
         this.answerHeaders = new SecurityHeaders(settings.tls());
         this.sessions = sessions;
         this.currentUser = currentUser;
@@ -136,7 +136,7 @@ public class SecurityFilter implements Filter {
         ClientAddress.find(request, proxies);
         regions.attach(request, proxies);
         unlistedProxy.examine(request);
-        RequestRuleInput asked = RequestRuleInput.from(request);
+        HttpRequestGuardInput asked = HttpRequestGuardInput.from(request);
         HeaderGuardResponse response = new HeaderGuardResponse(
                 (HttpServletResponse) rawResponse, asked.path(), answerHeaders.forPath(asked.path(), nonce(request)));
         if (request.getDispatcherType() != DispatcherType.REQUEST) {
@@ -182,7 +182,7 @@ public class SecurityFilter implements Filter {
         return nonce;
     }
 
-    private Optional<HttpRefusal> refusal(HttpServletRequest request, RequestRuleInput asked) {
+    private Optional<HttpRefusal> refusal(HttpServletRequest request, HttpRequestGuardInput asked) {
         return hosts.refuse(asked)
                 .filter(foreign -> request.getAttribute(BRAND_DOMAIN) == null)
                 .or(() -> rules.stream()
@@ -191,7 +191,7 @@ public class SecurityFilter implements Filter {
                 .or(() -> Optional.ofNullable((HttpRefusal) request.getAttribute(REFUSED)));
     }
 
-    private static Optional<HttpRefusal> stranger(HttpServletRequest request, RequestRuleInput asked) {
+    private static Optional<HttpRefusal> stranger(HttpServletRequest request, HttpRequestGuardInput asked) {
         if (request.getAttribute(CALLER_UNKNOWN) instanceof RuntimeException failed) {
             return Optional.of(ExceptionResponses.explain(failed, false));
         }
@@ -210,7 +210,7 @@ public class SecurityFilter implements Filter {
     }
 
     /** Expires a session cookie that came without its secret. The session itself is not ended, because it may belong to another user. */
-    private void refuseHandle(HttpServletRequest request, HttpServletResponse response, RequestRuleInput asked)
+    private void refuseHandle(HttpServletRequest request, HttpServletResponse response, HttpRequestGuardInput asked)
             throws IOException {
         sessions.forget(response);
         response.addHeader("Set-Cookie", "jitrace-handle=; Path=/; Max-Age=0; HttpOnly; SameSite=Lax");
@@ -226,7 +226,7 @@ public class SecurityFilter implements Filter {
         return path.startsWith("/console/") && !path.equals("/console/") && !PageAccess.OPEN.contains(path);
     }
 
-    private boolean turnedAway(HttpServletRequest request, HttpServletResponse response, RequestRuleInput asked)
+    private boolean turnedAway(HttpServletRequest request, HttpServletResponse response, HttpRequestGuardInput asked)
             throws IOException {
         Optional<SignedInUser> who = currentUser.who();
         String moved = PageAccess.MOVED.get(asked.path());
@@ -244,8 +244,8 @@ public class SecurityFilter implements Filter {
         return true;
     }
 
-    private static void askToSignIn(HttpServletRequest request, HttpServletResponse response, RequestRuleInput asked)
-            throws IOException {
+    private static void askToSignIn(
+            HttpServletRequest request, HttpServletResponse response, HttpRequestGuardInput asked) throws IOException {
         boolean ajax = "partial/ajax".equals(request.getHeader("Faces-Request"));
         if (ajax) {
             response.setContentType("text/xml;charset=UTF-8");

@@ -50,7 +50,7 @@ final class SecurityHeaders {
      * to it.
      */
     static String policy(String path, String nonce) {
-        if (RequestRuleInput.isForProgram(path)) {
+        if (HttpRequestGuardInput.isForProgram(path)) {
             return "default-src 'none'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; script-src 'none'";
         }
         if (path.startsWith("/media/")) {

@@ -14,7 +14,7 @@ final class SignInSlots {
             new MemoryWorkSlots("sign-ins", Runtime.getRuntime().availableProcessors(), WAIT_MILLIS_MAX);
 
     /** Waits for a slot if the request needs one; throws {@link com.jitrace.app.limit.NoFreeSlotException}. */
-    MemoryWorkSlots.Slot admit(RequestRuleInput asked, HttpServletRequest request) {
+    MemoryWorkSlots.Slot admit(HttpRequestGuardInput asked, HttpServletRequest request) {
         // asking for the fields reads the whole form first, so a slow sender holds no slot
         boolean signsIn = !asked.reads()
                 && asked.path().equals("/console/signin.xhtml")

@@ -64,7 +64,7 @@ public class SupportAccessFilter implements Filter {
         if (session == null || !(session.getAttribute(BRAND) instanceof String brand)) {
             return Optional.empty();
         }
-        String path = RequestRuleInput.from(request).path();
+        String path = HttpRequestGuardInput.from(request).path();
         if (path.equals(EXIT)) {
             session.removeAttribute(BRAND);
         }
@@ -75,7 +75,7 @@ public class SupportAccessFilter implements Filter {
     }
 
     private Optional<HttpRefusal> enter(HttpServletRequest request, String brand) {
-        RequestRuleInput asked = RequestRuleInput.from(request);
+        HttpRequestGuardInput asked = HttpRequestGuardInput.from(request);
         if (!asked.reads()) {
             return Optional.of(READ_ONLY);
         }

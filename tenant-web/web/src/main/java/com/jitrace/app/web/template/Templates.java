@@ -24,7 +24,7 @@ public class Templates {
     private final TemplateEngine engine = TemplateEngine.createPrecompiled(ContentType.Html);
     private final Map<String, PageGzip> gzipByStyles = new ConcurrentHashMap<>();
     private final StaticFiles files;
-    private final PanelRenderer panels = new PanelRenderer();
+    private final IndustryPackPanelRenderer panels = new IndustryPackPanelRenderer();
     private final PublicChainFacts chain;
     private final LegalLinks legal;
     private final PageLegalRequirements pageLegalRequirements;

@@ -2,7 +2,7 @@ package com.jitrace.app.start.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.scananalysis.CheckWriter;
+import com.jitrace.app.consumer.scananalysis.ConsumerCheckRecorder;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.goods.arrival.DeliveryConfirmationService;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
@@ -40,7 +40,7 @@ class DemoDistilleryIT {
     }
 
     private static DemoDistillery distillery() {
-        DemoMakers makers = new DemoMakers(
+        DemoSupplyingBrands demoSupplyingBrands = new DemoSupplyingBrands(
                 the(ProductService.class),
                 the(ProductCatalogue.class),
                 the(SpecificationService.class),
@@ -55,7 +55,7 @@ class DemoDistilleryIT {
                 new DemoAccounts(
                         the(AccountService.class), the(ApiKeyIssuer.class), the(CurrentUser.class), new SecureRandom()),
                 new DemoDistilleryGoods(
-                        makers,
+                        demoSupplyingBrands,
                         the(CodeOrderService.class),
                         the(MovementService.class),
                         silent,
@@ -65,7 +65,7 @@ class DemoDistilleryIT {
                         the(ApprovalService.class),
                         the(JobService.class),
                         the(CodeDownloadService.class)),
-                new DemoCityChecks(the(VerdictService.class), the(CheckWriter.class), APPLICATION.clock()));
+                new DemoCityChecks(the(VerdictService.class), the(ConsumerCheckRecorder.class), APPLICATION.clock()));
     }
 
     @Test

@@ -2,7 +2,7 @@ package com.jitrace.app.web.epcis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.governance.tier.AuthorisationPreset;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -42,7 +42,7 @@ class ContractManufacturerIT {
         assertThat(WORKS.post("releases", jars.all()).faults()).containsExactly("capture.not-printed-here");
         BRAND.admin.record("releases", jars.items(0, 0));
         assertThat(WORKS.post("releases", Body.codes(jars.code(0))).faults())
-                .containsExactly(MovementBlockReason.RELEASED.code());
+                .containsExactly(MovementRefusalReason.RELEASED.code());
         BRAND.partner().distributor.post("releases", Body.codes(jars.code(1))).expect(403);
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.exchange.epcis.format.EpcisEventHash;
-import com.jitrace.app.exchange.epcis.format.LimitedDocumentStream;
+import com.jitrace.app.exchange.epcis.format.LimitedEpcisDocumentStream;
 import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -62,7 +62,7 @@ class DocumentFormsIT extends TabletTrade {
         BRAND.admin.stream(
                         "/epcis/capture",
                         "application/json",
-                        () -> new ByteArrayInputStream(new byte[LimitedDocumentStream.DOCUMENT_BYTES_MAX + 100]))
+                        () -> new ByteArrayInputStream(new byte[LimitedEpcisDocumentStream.DOCUMENT_BYTES_MAX + 100]))
                 .expect(413);
     }
 }

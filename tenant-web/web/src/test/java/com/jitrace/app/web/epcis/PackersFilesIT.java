@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.exchange.epcis.format.EpcisEventHash;
-import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.insight.numbers.PageRefreshQueries;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Role;
@@ -98,7 +98,7 @@ class PackersFilesIT extends TabletTrade {
         assertThat(DEALER.distributor
                         .post("sales", Body.codes(items[1]).in("DE-HH"))
                         .faults())
-                .containsExactly(MovementBlockReason.RECALLED.code());
+                .containsExactly(MovementRefusalReason.RECALLED.code());
     }
 
     /** Four bundles of two in two cases on one pallet. */

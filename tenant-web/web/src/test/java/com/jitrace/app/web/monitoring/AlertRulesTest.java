@@ -2,7 +2,7 @@ package com.jitrace.app.web.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.extension.PackRunner;
+import com.jitrace.app.extension.IndustryPackRunner;
 import com.jitrace.app.governance.customer.ExpiringLicenceFinder;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.mail.MailWorker;
@@ -50,7 +50,7 @@ class AlertRulesTest {
                         new RequestsInFlight(),
                         new DatabaseGauges(APPLICATION.the(DatabaseServers.class)),
                         new WorkGauges(APPLICATION.the(WorkRunner.class)),
-                        new PackGauges(APPLICATION.the(PackRunner.class)),
+                        new IndustryPackFaultGauges(APPLICATION.the(IndustryPackRunner.class)),
                         new LicenceGauges(
                                 APPLICATION.the(ExpiringLicenceFinder.class), Runnable::run, APPLICATION.clock()),
                         new PlatformStateGauges(
@@ -106,7 +106,7 @@ class AlertRulesTest {
     @Test
     void aDatabaseThatFailsOrHangsCostsOnlyItsOwnMetric() {
         CompletableFuture<Integer> answer = new CompletableFuture<>();
-        BoundedMetricReader<Integer> reading = new BoundedMetricReader<>(answer::join);
+        TimeLimitedMetricReader<Integer> reading = new TimeLimitedMetricReader<>(answer::join);
         assertThat(reading.get()).isEmpty();
         answer.completeExceptionally(new IllegalStateException("the database is away"));
         assertThat(reading.get()).isEmpty();

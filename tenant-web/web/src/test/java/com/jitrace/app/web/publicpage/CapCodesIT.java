@@ -2,7 +2,7 @@ package com.jitrace.app.web.publicpage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.code.HiddenCodeSearchService;
+import com.jitrace.app.goods.code.ItemByHiddenCodeService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.JobService;
@@ -133,7 +133,7 @@ class CapCodesIT {
         String id = brand.organisation
                 .as(
                         Role.BRAND_USER,
-                        () -> APPLICATION.the(HiddenCodeSearchService.class).start(typed))
+                        () -> APPLICATION.the(ItemByHiddenCodeService.class).start(typed))
                 .orElseThrow()
                 .id();
         APPLICATION.settle();

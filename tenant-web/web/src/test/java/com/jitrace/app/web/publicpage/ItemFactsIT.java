@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationActivity;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.tenancy.UnfinishedWorkTracker;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestRules;
@@ -19,7 +19,7 @@ import com.jitrace.app.web.testing.SampleFiles;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestPartner;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.NoteStatement;
+import com.jitrace.chain.entry.DocumentCommitmentStatement;
 import com.jitrace.chain.gateway.BatchOutcome;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.merkle.Hash;
@@ -100,7 +100,7 @@ class ItemFactsIT {
                 Body.of("lot", "A" + tins.ref()));
         attach("invoice", secret, Body.codes(tins.code(0)));
         APPLICATION.settleAndPublish();
-        APPLICATION.clock().move(OrganisationActivity.LOOK_EACH);
+        APPLICATION.clock().move(UnfinishedWorkTracker.LOOK_EACH);
         APPLICATION.upkeep();
     }
 
@@ -254,8 +254,8 @@ class ItemFactsIT {
                 .getString("leaf");
         Outbox outbox = APPLICATION.the(Outbox.class);
         Databases databases = APPLICATION.the(Databases.class);
-        NoteStatement copy =
-                new NoteStatement(JsonFactory.read(note).getJsonObject("body").getString("doc"));
+        DocumentCommitmentStatement copy = new DocumentCommitmentStatement(
+                JsonFactory.read(note).getJsonObject("body").getString("doc"));
         long row = databases.inTransaction(
                 partner.organisation.id(), () -> outbox.addAgain(partner.organisation.id(), partner.party, copy));
         APPLICATION.settleAndPublish();

@@ -124,12 +124,12 @@ class ItemPageTest {
                 assertThat(page.reasonsSection().asks().stream()
                                 .flatMap(ask -> ask.lines().stream())
                                 .toList())
-                        .extracting(ReasonsSection.Line::words)
+                        .extracting(VerdictReasonsSection.Line::words)
                         .noneMatch(words -> words.contains("why."));
                 assertThat(page.reasonsSection().asks().stream()
                                 .flatMap(ask -> ask.lines().stream())
                                 .toList())
-                        .extracting(ReasonsSection.Line::kind)
+                        .extracting(VerdictReasonsSection.Line::kind)
                         .noneMatch(kind -> kind.contains("mark."));
             }
         }

@@ -3,7 +3,7 @@ package com.jitrace.app.web.publicpage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
@@ -51,8 +51,8 @@ class JourneyMapTest {
     private static List<Verdict.Step> journey(String... regions) {
         return Arrays.stream(regions)
                 .map(region -> new Verdict.Step(
-                        new ItemEvent(new ItemEvent.Id(1, 0), "7F3KQ", 0, 9, "ship", "p", "")
-                                .at(new ItemEvent.Circumstances(0, "", region, ""), 1, 1),
+                        new ItemJourneyStep(new ItemJourneyStep.Id(1, 0), "7F3KQ", 0, 9, "ship", "p", "")
+                                .at(new ItemJourneyStep.Circumstances(0, "", region, ""), 1, 1),
                         "",
                         true,
                         LocalDate.EPOCH))

@@ -3,7 +3,7 @@ package com.jitrace.app.web.publicpage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,7 @@ class JourneySectionTest {
     private static Optional<String> remarkOnFirst(String... acts) {
         List<Verdict.Step> steps = Stream.of(acts)
                 .map(act -> new Verdict.Step(
-                        new ItemEvent(new ItemEvent.Id(1, 0), "7F3KQ", 0, 0, act, "a".repeat(32), ""),
+                        new ItemJourneyStep(new ItemJourneyStep.Id(1, 0), "7F3KQ", 0, 0, act, "a".repeat(32), ""),
                         "",
                         true,
                         LocalDate.EPOCH))

@@ -2,7 +2,7 @@ package com.jitrace.app.web.publicpage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.hiddencode.SealSettingService;
+import com.jitrace.app.consumer.hiddencode.OpenedItemSettingService;
 import com.jitrace.app.insight.monthly.MonthlyReport;
 import com.jitrace.app.insight.monthly.MonthlyReportService;
 import com.jitrace.app.organisation.account.Role;
@@ -282,14 +282,14 @@ class OpenedBottlesIT {
     private void watch(boolean watched) {
         assertThat(BRAND.organisation.as(
                         Role.BRAND_ADMIN,
-                        () -> APPLICATION.the(SealSettingService.class).setWatched(product, watched)))
+                        () -> APPLICATION.the(OpenedItemSettingService.class).setWatched(product, watched)))
                 .isTrue();
     }
 
     private static boolean withdraw(TestBrand brand, Batch bottles) {
         return brand.organisation.as(
                 Role.BRAND_ADMIN,
-                () -> APPLICATION.the(SealSettingService.class).withdraw(bottles.ref(), 0));
+                () -> APPLICATION.the(OpenedItemSettingService.class).withdraw(bottles.ref(), 0));
     }
 
     private static String open(Batch bottles, int index, String place) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.consumer.availability.RestoreDataGap;
 import com.jitrace.app.consumer.availability.RestoreGapRepository;
 import com.jitrace.app.consumer.availability.ScanVerdictService;
-import com.jitrace.app.consumer.hiddencode.SealSettingService;
+import com.jitrace.app.consumer.hiddencode.OpenedItemSettingService;
 import com.jitrace.app.consumer.ownership.OwnerScenes;
 import com.jitrace.app.consumer.ownership.TestOwner;
 import com.jitrace.app.consumer.scananalysis.CodeCopyMark;
@@ -224,7 +224,7 @@ class WarningsEverywhereIT {
         String product = brand.product("Sealed");
         brand.organisation.as(
                 Role.BRAND_ADMIN,
-                () -> APPLICATION.the(SealSettingService.class).setWatched(product, true));
+                () -> APPLICATION.the(OpenedItemSettingService.class).setWatched(product, true));
         Batch wine = brand.released(product, 2);
         brand.hiddenCodes(wine);
         Drinker drinker = new Drinker();

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationActivity;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.tenancy.UnfinishedWorkTracker;
 import com.jitrace.app.supply.dossier.DossierService;
 import com.jitrace.app.supply.receiving.GateFeedbackService;
 import com.jitrace.app.testing.TestApplication;
@@ -67,7 +67,7 @@ class AttachmentsIT {
 
     private static void anchor() {
         APPLICATION.settleAndPublish();
-        APPLICATION.clock().move(OrganisationActivity.LOOK_EACH);
+        APPLICATION.clock().move(UnfinishedWorkTracker.LOOK_EACH);
         APPLICATION.upkeep();
     }
 

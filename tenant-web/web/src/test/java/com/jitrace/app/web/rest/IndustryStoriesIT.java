@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.extension.InstalledPackRegistry;
-import com.jitrace.app.insight.industry.StepReviewTask;
+import com.jitrace.app.insight.industry.PackFindingCollectionTask;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -231,7 +231,7 @@ class IndustryStoriesIT {
     }
 
     private static String toldToTheBrand() {
-        APPLICATION.the(StepReviewTask.class).run(BRAND.organisation.id());
+        APPLICATION.the(PackFindingCollectionTask.class).run(BRAND.organisation.id());
         APPLICATION.settle();
         return MAKER.get("events?after=0&type=pack.finding").expect(200).text();
     }

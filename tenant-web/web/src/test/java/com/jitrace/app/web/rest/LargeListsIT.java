@@ -10,7 +10,7 @@ import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.insight.stock.GoodsRow;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.ListPage;
+import com.jitrace.app.organisation.tenancy.PagedRows;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.DatabaseWork;
 import com.jitrace.app.testing.TestApplication;
@@ -105,7 +105,7 @@ class LargeListsIT {
     @Test
     void aPageOfGoodsReadsItsRowsAndThoseThatItCounts() {
         assertNoDearer(
-                "page of goods", earlyPage, page(), ListPage.ROWS_MAX + ListPage.COUNTED_ROWS_MAX + MORE_ROWS_MAX);
+                "page of goods", earlyPage, page(), PagedRows.ROWS_MAX + PagedRows.COUNTED_ROWS_MAX + MORE_ROWS_MAX);
     }
 
     private static void assertNoDearer(String what, DatabaseWork early, DatabaseWork late, int moreRowsMax) {
@@ -132,7 +132,7 @@ class LargeListsIT {
         return APPLICATION.count(() -> assertThat(goods(1).rows()).isNotEmpty());
     }
 
-    private static ListPage<GoodsRow> goods(int page) {
+    private static PagedRows<GoodsRow> goods(int page) {
         GoodsFilter current = GoodsFilter.of(GoodsFilter.Stage.CURRENT);
         return BRAND.organisation.as(
                 Role.BRAND_ADMIN, () -> APPLICATION.the(GoodsListQueries.class).page(current, page));
@@ -141,10 +141,10 @@ class LargeListsIT {
     @Test
     void thePagesOfGoodsFollowEachOtherAndSayThatTheListIsCut() {
         assertThat(Stream.of(1, 2, 3).flatMap(page -> goods(page).rows().stream()))
-                .hasSize(3 * ListPage.ROWS_MAX)
+                .hasSize(3 * PagedRows.ROWS_MAX)
                 .doesNotHaveDuplicates();
-        ListPage<?> last = goods(Integer.MAX_VALUE);
-        assertThat(last.last()).isEqualTo(ListPage.COUNTED_ROWS_MAX);
+        PagedRows<?> last = goods(Integer.MAX_VALUE);
+        assertThat(last.last()).isEqualTo(PagedRows.COUNTED_ROWS_MAX);
         assertThat(last.isCut()).isTrue();
     }
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.trace.Trace;
+import com.jitrace.app.supply.trace.TraceAffectedItemCountService;
 import com.jitrace.app.supply.trace.TraceNode;
 import com.jitrace.app.supply.trace.TraceService;
-import com.jitrace.app.supply.trace.TraceWarningService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -132,8 +132,8 @@ class MaterialsIT {
         return BRAND.organisation.as(Role.BRAND_ADMIN, () -> {
             Trace trace =
                     application.the(TraceService.class).readBack(bikes.ref()).orElseThrow();
-            Map<Integer, TraceWarningService.Warning> warnings =
-                    application.the(TraceWarningService.class).of(trace);
+            Map<Integer, TraceAffectedItemCountService.Warning> warnings =
+                    application.the(TraceAffectedItemCountService.class).of(trace);
             return trace.nodes().stream()
                     .filter(node -> warnings.containsKey(node.id())
                             && warnings.get(node.id()).used() > 0)

@@ -7,7 +7,7 @@ import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
-import com.jitrace.app.insight.industry.StepReviewTask;
+import com.jitrace.app.insight.industry.PackFindingCollectionTask;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -100,7 +100,7 @@ class OwnRulesIT {
                                 .bytes())
                         .hex());
 
-        APPLICATION.the(StepReviewTask.class).run(BRAND.organisation.id());
+        APPLICATION.the(PackFindingCollectionTask.class).run(BRAND.organisation.id());
         assertThat(ADMIN.get("packs/findings").text())
                 .as("the sale that was in flight")
                 .contains(pumps.ref() + "/3")
@@ -142,7 +142,7 @@ class OwnRulesIT {
         assertThat(DEALER.distributor.post("sales", sale(pumps, 0)).faults()).containsExactly("x.untested");
         DEALER.distributor.record("sales", sale(pumps, 1));
         DEALER.distributor.record("shipments", pumps.items(0, 0).and("to", BRAND.party));
-        APPLICATION.the(StepReviewTask.class).run(BRAND.organisation.id());
+        APPLICATION.the(PackFindingCollectionTask.class).run(BRAND.organisation.id());
         assertThat(ADMIN.list("packs/findings").toString()).contains("own-rules.not-passed", pumps.ref() + "/0");
     }
 

@@ -3,10 +3,10 @@ package com.jitrace.app.web.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.extension.InstalledPackRegistry;
+import com.jitrace.app.extension.editing.PackRuleWording;
 import com.jitrace.app.extension.editing.RuleOperandReader;
 import com.jitrace.app.extension.editing.RuleSetDraftService;
 import com.jitrace.app.extension.editing.RuleSetService;
-import com.jitrace.app.extension.editing.RuleWording;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.table.SaveResult;
@@ -78,7 +78,7 @@ class RuleTemplatesIT {
                     .filter(row -> row.operator().needsOperand())
                     .toList();
             for (Language language : Language.CONSOLE) {
-                RuleWording wording = new RuleWording(template, Texts.in(language));
+                PackRuleWording wording = new PackRuleWording(template, Texts.in(language));
                 assertThat(rows).isNotEmpty().allSatisfy(row -> {
                     Fact fact = wording.facts().find(row.fact()).orElseThrow();
                     assertThat(new RuleOperandReader(wording).read(fact, wording.operand(fact, row.operand())))

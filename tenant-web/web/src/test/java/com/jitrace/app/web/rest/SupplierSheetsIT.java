@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.organisation.tenancy.OrganisationActivity;
+import com.jitrace.app.organisation.tenancy.UnfinishedWorkTracker;
 import com.jitrace.app.supply.receiving.GateReturnService;
-import com.jitrace.app.supply.receiving.WaitingScanService;
+import com.jitrace.app.supply.receiving.PartsAwaitingRecordsService;
 import com.jitrace.app.supply.trace.HeldPartService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
@@ -154,7 +154,7 @@ class SupplierSheetsIT {
 
         foundry.enter("D-1,H1,12,", "D-2,H1,20,", "D-3,H1,12,");
         TestGate.assertDecision(gate.scan("D-3"), "ACCEPT");
-        APPLICATION.clock().move(OrganisationActivity.LOOK_EACH);
+        APPLICATION.clock().move(UnfinishedWorkTracker.LOOK_EACH);
         APPLICATION.upkeep();
 
         assertThat(BRAND.admin.list(gate.scans()).stream()
@@ -162,9 +162,9 @@ class SupplierSheetsIT {
                 .extracting(one -> one.getString("code") + " "
                         + Reply.rows(one, "reasons").getFirst().getString("code"))
                 .containsExactlyInAnyOrder("D-1 TO_FETCH", "D-2 OUT_OF_TOLERANCE");
-        assertThat(BRAND.organisation.as(Role.CLERK, APPLICATION.the(WaitingScanService.class)::list))
+        assertThat(BRAND.organisation.as(Role.CLERK, APPLICATION.the(PartsAwaitingRecordsService.class)::list))
                 .filteredOn(one -> one.gateId().equals(gate.id()))
-                .extracting(WaitingScanService.UnrecordedPart::label)
+                .extracting(PartsAwaitingRecordsService.UnrecordedPart::label)
                 .containsExactly("D-4");
         TestGate.assertDecision(gate.scan("D-1"), "ACCEPT");
     }
@@ -181,7 +181,7 @@ class SupplierSheetsIT {
 
         BRAND.admin.record("partrecords", supply.record(0, "S0"));
         maker.delivers(supply.parts().items(1, 1));
-        APPLICATION.clock().move(OrganisationActivity.LOOK_EACH);
+        APPLICATION.clock().move(UnfinishedWorkTracker.LOOK_EACH);
         APPLICATION.upkeep();
 
         assertThat(BRAND.admin.list(gate.scans()).subList(0, 2))

@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.testing.SimulatedTag;
@@ -95,13 +95,13 @@ class TagsIT {
 
         for (String address : List.of("192.0.2.1", "198.51.100.1")) {
             APPLICATION.clock().move(Duration.ofHours(1));
-            redeem(saved, new PageVisit(address, "Mozilla/5.0", true));
+            redeem(saved, new CheckVisitorData(address, "Mozilla/5.0", true));
         }
         assertThat(alerts()).as("after two other networks").contains("MEDIUM", "used up: 3.");
     }
 
     /** The receipt, which begins with the result. */
-    private String redeem(String tap, PageVisit visit) {
+    private String redeem(String tap, CheckVisitorData visit) {
         return APPLICATION
                 .the(VerdictService.class)
                 .redeemTap(
@@ -113,7 +113,7 @@ class TagsIT {
 
     @Test
     void onlyTheSameBrowserMayRepeatItsNewestTapAndOnlyForAMinute() {
-        PageVisit buyer = new PageVisit("192.0.2.1", "Mozilla/5.0 (iPhone)", true);
+        CheckVisitorData buyer = new CheckVisitorData("192.0.2.1", "Mozilla/5.0 (iPhone)", true);
         String older = tag.tap();
         String newest = tag.tap();
         assertThat(redeem(older, buyer)).startsWith("FRESH");
@@ -121,10 +121,11 @@ class TagsIT {
 
         APPLICATION.clock().move(Duration.ofSeconds(31));
         // two browsers share a hash once in 65,536 times
-        assertThat(Stream.of("192.0.2.2", "192.0.2.3").map(address -> new PageVisit(address, buyer.userAgent(), true)))
+        assertThat(Stream.of("192.0.2.2", "192.0.2.3")
+                        .map(address -> new CheckVisitorData(address, buyer.userAgent(), true)))
                 .anyMatch(neighbour -> redeem(newest, neighbour).startsWith("REUSED"));
         assertThat(Stream.of("Mozilla/5.0 (Linux)", "Opera/9")
-                        .map(agent -> new PageVisit(buyer.address(), agent, true)))
+                        .map(agent -> new CheckVisitorData(buyer.address(), agent, true)))
                 .anyMatch(other -> redeem(newest, other).startsWith("REUSED"));
         assertThat(redeem(newest, buyer)).startsWith("FRESH");
         assertThat(alerts()).isEmpty();

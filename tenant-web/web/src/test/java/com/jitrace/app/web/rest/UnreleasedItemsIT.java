@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.insight.industry.StepReviewTask;
+import com.jitrace.app.insight.industry.PackFindingCollectionTask;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -59,7 +59,7 @@ class UnreleasedItemsIT {
         ADMIN.record("receipts", first);
 
         assertThat(ADMIN.post("sales", first).faults()).containsExactly(STOP);
-        TestApplication.running().the(StepReviewTask.class).run(BRAND.organisation.id());
+        TestApplication.running().the(PackFindingCollectionTask.class).run(BRAND.organisation.id());
         assertThat(ADMIN.get("packs/findings").text()).contains(STOP);
         ADMIN.record("shipments", first.and("to", maker.party));
         TestGate.assertDecision(

@@ -78,7 +78,7 @@ class IdempotencyFilterIT {
             byte[] body = request.getInputStream().readAllBytes();
             response.getOutputStream().write(("did " + Hash.over(body).hex()).getBytes(StandardCharsets.UTF_8));
         };
-        String video = "v".repeat(RepeatableRequest.MEMORY_BYTES_MAX);
+        String video = "v".repeat(RereadableBodyRequest.MEMORY_BYTES_MAX);
         for (String end : new String[] {"", "w", "w".repeat(100_000)}) {
             String key = "key-" + end.length();
             String did = "201 did "

@@ -35,7 +35,7 @@ class KeyScopesTest {
         "POST,/api/v1/what-comes-later,ALL",
     })
     void aKeyNeedsTheScopeOfWhatItIsUsedFor(String method, String path, ApiKeyScope scope) {
-        RequestRuleInput asked = asked(method, path);
+        HttpRequestGuardInput asked = asked(method, path);
         assertThat(scopes.needed(asked)).isEqualTo(scope);
         assertThat(scopes.refuse(asked, Set.of(scope))).isEmpty();
         assertThat(scopes.refuse(asked, Set.of(ApiKeyScope.ALL))).isEmpty();
@@ -53,8 +53,8 @@ class KeyScopesTest {
         assertThat(scopes.refuse(asked("POST", "/api/v1/products"), null)).isEmpty();
     }
 
-    private static RequestRuleInput asked(String method, String path) {
-        return new RequestRuleInput(
+    private static HttpRequestGuardInput asked(String method, String path) {
+        return new HttpRequestGuardInput(
                 method, path, path, "", 0, false, "", Optional.empty(), Optional.empty(), false, true, false);
     }
 }

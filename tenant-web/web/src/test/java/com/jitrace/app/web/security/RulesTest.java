@@ -106,7 +106,9 @@ class RulesTest {
         "/api/v1%2Fpeople,400",
     })
     void fragmentsAreNotThereAndAmbiguousPathsAreRefused(String path, Integer status) {
-        assertThat(new PathRule().refuse(get(path).asked()).map(r -> r.problem().status()))
+        assertThat(new RequestPathGuard()
+                        .refuse(get(path).asked())
+                        .map(r -> r.problem().status()))
                 .isEqualTo(Optional.ofNullable(status));
     }
 
@@ -128,7 +130,7 @@ class RulesTest {
     })
     void aBodyOverItsLimitIs413BeforeAByteIsRead(String path, String type, long length, Integer status) {
         Facts facts = new Facts("POST", path).type(type).length(length);
-        assertThat(new BodyRule(FakeWeb.OPERATIONS)
+        assertThat(new RequestBodySizeRule(FakeWeb.OPERATIONS)
                         .refuse(facts.asked())
                         .map(r -> r.problem().status()))
                 .isEqualTo(Optional.ofNullable(status));
@@ -139,11 +141,11 @@ class RulesTest {
         Facts form = new Facts("POST", "/console/products.xhtml")
                 .type("application/x-www-form-urlencoded")
                 .chunked();
-        assertThat(new BodyRule(FakeWeb.OPERATIONS)
+        assertThat(new RequestBodySizeRule(FakeWeb.OPERATIONS)
                         .refuse(form.asked())
                         .map(r -> r.problem().status()))
                 .contains(411);
-        assertThat(new BodyRule(FakeWeb.OPERATIONS)
+        assertThat(new RequestBodySizeRule(FakeWeb.OPERATIONS)
                         .refuse(form.type("application/json").asked()))
                 .isEmpty();
     }
@@ -299,8 +301,8 @@ class RulesTest {
             return this;
         }
 
-        RequestRuleInput asked() {
-            return new RequestRuleInput(
+        HttpRequestGuardInput asked() {
+            return new HttpRequestGuardInput(
                     method, path, path, host, length, chunked, type, origin, site, session, apiKey, program);
         }
     }

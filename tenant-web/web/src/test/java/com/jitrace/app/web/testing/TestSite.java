@@ -3,12 +3,12 @@ package com.jitrace.app.web.testing;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.monitoring.PublicDeadlineFilter;
 import com.jitrace.app.web.publicpage.BrandDomainFilter;
-import com.jitrace.app.web.publicpage.VerificationFileFilter;
+import com.jitrace.app.web.publicpage.DomainVerificationFileFilter;
 import com.jitrace.app.web.rest.RestApplication;
 import com.jitrace.app.web.security.IdempotencyFilter;
 import com.jitrace.app.web.security.SecurityFilter;
 import com.jitrace.app.web.security.SupportAccessFilter;
-import com.jitrace.app.web.security.signin.ProjectionFilter;
+import com.jitrace.app.web.security.signin.ReadModelCatchUpFilter;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.MultipartConfigElement;
 import jakarta.servlet.Servlet;
@@ -59,7 +59,7 @@ final class TestSite {
         Server server = new Server(threads);
         ServerConnector connector = new ServerConnector(server);
         connector.setHost(HOST);
-        // as in the product, PathRule decides about encoded slashes
+        // as in the product, RequestPathGuard decides about encoded slashes
         connector
                 .getConnectionFactory(HttpConnectionFactory.class)
                 .getHttpConfiguration()
@@ -80,13 +80,13 @@ final class TestSite {
         EnumSet<DispatcherType> requests = EnumSet.of(DispatcherType.REQUEST);
         web.addFilter(new ContainerRequests(), "/*", requests);
         web.addFilter(application.the(PublicDeadlineFilter.class), "/*", requests);
-        web.addFilter(application.the(VerificationFileFilter.class), "*.txt", requests);
-        web.addFilter(application.the(VerificationFileFilter.class), "*.html", requests);
+        web.addFilter(application.the(DomainVerificationFileFilter.class), "*.txt", requests);
+        web.addFilter(application.the(DomainVerificationFileFilter.class), "*.html", requests);
         web.addFilter(application.the(BrandDomainFilter.class), "/*", requests);
         web.addFilter(application.the(SupportAccessFilter.class), "/api/*", requests);
         web.addFilter(application.the(SecurityFilter.class), "/*", requests);
-        web.addFilter(application.the(ProjectionFilter.class), "/api/*", requests);
-        web.addFilter(application.the(ProjectionFilter.class), "/epcis/*", requests);
+        web.addFilter(application.the(ReadModelCatchUpFilter.class), "/api/*", requests);
+        web.addFilter(application.the(ReadModelCatchUpFilter.class), "/epcis/*", requests);
         web.addFilter(application.the(IdempotencyFilter.class), "/api/*", requests);
         ResourceConfig resources = new ResourceConfig(Set.copyOf(WebBeans.resourcesAndProviders()))
                 .property(ServerProperties.WADL_FEATURE_DISABLE, true);

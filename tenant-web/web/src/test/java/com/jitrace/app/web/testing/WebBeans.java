@@ -1,12 +1,13 @@
 package com.jitrace.app.web.testing;
 
 import com.jitrace.app.web.chain.ChainServlet;
-import com.jitrace.app.web.epcis.CaptureRoutes;
+import com.jitrace.app.web.epcis.EpcisCaptureEndpoints;
+import com.jitrace.app.web.epcis.EpcisQueryEndpoints;
 import com.jitrace.app.web.epcis.EpcisServlet;
-import com.jitrace.app.web.epcis.QueryRoutes;
 import com.jitrace.app.web.monitoring.PublicDeadlineFilter;
 import com.jitrace.app.web.publicpage.BrandDomainFilter;
 import com.jitrace.app.web.publicpage.DigitalLinkResponses;
+import com.jitrace.app.web.publicpage.DomainVerificationFileFilter;
 import com.jitrace.app.web.publicpage.ElectronicLabelServlet;
 import com.jitrace.app.web.publicpage.Gs1ResolverDescriptionServlet;
 import com.jitrace.app.web.publicpage.HiddenCodeServlet;
@@ -15,8 +16,7 @@ import com.jitrace.app.web.publicpage.MediaServlet;
 import com.jitrace.app.web.publicpage.PassportLinks;
 import com.jitrace.app.web.publicpage.PassportServlet;
 import com.jitrace.app.web.publicpage.SupplierSheetServlet;
-import com.jitrace.app.web.publicpage.VendorCodeLookup;
-import com.jitrace.app.web.publicpage.VerificationFileFilter;
+import com.jitrace.app.web.publicpage.ThirdPartyCodeLookup;
 import com.jitrace.app.web.publicpage.script.LanguageFileServlet;
 import com.jitrace.app.web.publicpage.trust.LegalServlet;
 import com.jitrace.app.web.rest.OpenApiServlet;
@@ -30,7 +30,7 @@ import com.jitrace.app.web.security.address.CodeGuessLimiter;
 import com.jitrace.app.web.security.address.HiddenCodeLimiter;
 import com.jitrace.app.web.security.signin.AccountIdentityStore;
 import com.jitrace.app.web.security.signin.CallerAuthentication;
-import com.jitrace.app.web.security.signin.ProjectionFilter;
+import com.jitrace.app.web.security.signin.ReadModelCatchUpFilter;
 import com.jitrace.app.web.template.LegalLinks;
 import com.jitrace.app.web.template.PageLegalRequirements;
 import com.jitrace.app.web.template.StaticFiles;
@@ -76,15 +76,15 @@ public final class WebBeans implements Extension {
             CodeGuessLimiter.class,
             HiddenCodeLimiter.class,
             IdempotencyFilter.class,
-            ProjectionFilter.class,
+            ReadModelCatchUpFilter.class,
             PublicDeadlineFilter.class,
             DigitalLinkResponses.class,
             PassportLinks.class,
-            VendorCodeLookup.class,
+            ThirdPartyCodeLookup.class,
             LegalLinks.class,
             PageLegalRequirements.class,
             BrandDomainFilter.class,
-            VerificationFileFilter.class,
+            DomainVerificationFileFilter.class,
             SupportAccessFilter.class,
             SecurityFilter.class,
             StaticFiles.class,
@@ -96,14 +96,14 @@ public final class WebBeans implements Extension {
             "publicpage.HiddenCodeForm",
             "publicpage.ItemPageBuilder",
             "security.SecurityFilter$Settled",
-            "security.signin.SignInDelay");
+            "security.signin.SignInDelayReason");
 
     /** The beans of the console's lists whose exports are imported again. An export needs no Faces. */
     private static final List<String> OF_LISTS = List.of(
             "console.catalogue.BrandTranslationsBean",
             "console.form.SaveResultMessages",
             "console.goods.LotsPage",
-            "console.insight.DisplayTexts",
+            "console.insight.PartyPlaceAndTimeWording",
             "console.insight.ProductList",
             "console.layout.PageAddress",
             "console.layout.ConsolePageContext",
@@ -117,7 +117,7 @@ public final class WebBeans implements Extension {
         Stream.of(
                         PUBLIC.stream(),
                         SERVLETS.stream(),
-                        Stream.of(CaptureRoutes.class, QueryRoutes.class),
+                        Stream.of(EpcisCaptureEndpoints.class, EpcisQueryEndpoints.class),
                         PACKAGE_PRIVATE.stream().map(WebBeans::load),
                         OF_LISTS.stream().map(WebBeans::load),
                         resourcesAndProviders().stream(),

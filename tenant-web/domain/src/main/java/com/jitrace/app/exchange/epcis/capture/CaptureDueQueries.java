@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.epcis.capture;
 
-import com.jitrace.app.exchange.epcis.work.EpcisDueQueries;
+import com.jitrace.app.exchange.epcis.work.EpcisTaskDueTimeQueries;
 import com.jitrace.app.insight.numbers.TableChangeQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -9,7 +9,7 @@ import java.util.List;
 
 /** Tells the background work when captures are due, and open pages when they have changed. */
 @ApplicationScoped
-class CaptureDueQueries implements EpcisDueQueries, TableChangeQueries {
+class CaptureDueQueries implements EpcisTaskDueTimeQueries, TableChangeQueries {
     private final SigningPartyFinder signingPartyFinder;
 
     @Inject

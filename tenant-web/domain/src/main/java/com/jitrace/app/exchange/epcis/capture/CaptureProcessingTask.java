@@ -24,9 +24,9 @@ class CaptureProcessingTask implements EpcisTask {
     private static final Duration ISSUE_WAIT_MAX = Duration.ofSeconds(20);
 
     private final UnitOfWork unitOfWork;
-    private final CaptureSenderContext captureSenderContext;
+    private final CaptureSenderImpersonation captureSenderImpersonation;
     private final EpcisStepPlanner epcisStepPlanner;
-    private final EpcisStepSender epcisStepSender;
+    private final EpcisStepWaveSubmitter epcisStepWaveSubmitter;
     private final CaptureFinisher captureFinisher;
     private final PartnerStorageQuota partnerStorageQuota;
     private final CaptureJobRepository captureJobRepository;
@@ -38,9 +38,9 @@ class CaptureProcessingTask implements EpcisTask {
     @Inject
     CaptureProcessingTask(
             UnitOfWork unitOfWork,
-            CaptureSenderContext captureSenderContext,
+            CaptureSenderImpersonation captureSenderImpersonation,
             EpcisStepPlanner epcisStepPlanner,
-            EpcisStepSender epcisStepSender,
+            EpcisStepWaveSubmitter epcisStepWaveSubmitter,
             CaptureFinisher captureFinisher,
             PartnerStorageQuota partnerStorageQuota,
             CaptureJobRepository captureJobRepository,
@@ -49,9 +49,9 @@ class CaptureProcessingTask implements EpcisTask {
             EpcisEventRepository epcisEventRepository,
             ReadModelCursorRepository readModelCursorRepository) {
         this.unitOfWork = unitOfWork;
-        this.captureSenderContext = captureSenderContext;
+        this.captureSenderImpersonation = captureSenderImpersonation;
         this.epcisStepPlanner = epcisStepPlanner;
-        this.epcisStepSender = epcisStepSender;
+        this.epcisStepWaveSubmitter = epcisStepWaveSubmitter;
         this.captureFinisher = captureFinisher;
         this.partnerStorageQuota = partnerStorageQuota;
         this.captureJobRepository = captureJobRepository;
@@ -69,7 +69,7 @@ class CaptureProcessingTask implements EpcisTask {
             return Progress.IDLE;
         }
         RunningEpcisCapture capture = oldest.get();
-        captureSenderContext.actAs(organisation, capture.account);
+        captureSenderImpersonation.actAs(organisation, capture.account);
         try {
             return work(capture);
         } catch (RunningEpcisCapture.Overtaken e) {
@@ -93,14 +93,14 @@ class CaptureProcessingTask implements EpcisTask {
             }
             return Progress.ADVANCED;
         }
-        Progress ofLastWave = epcisStepSender.settle(capture);
+        Progress ofLastWave = epcisStepWaveSubmitter.settle(capture);
         if (ofLastWave != Progress.IDLE) {
             return ofLastWave;
         }
         boolean stopped = capture.givenUp
                 || (capture.allOrNothing
                         && unitOfWork.inTransaction(() -> capture.rows().hasErrors()));
-        if (stopped || !epcisStepSender.sendNext(capture)) {
+        if (stopped || !epcisStepWaveSubmitter.sendNext(capture)) {
             try (MemoryWorkSlots.Slot memory = awaitMemory(capture)) {
                 finish(capture, stopped);
             }
@@ -160,7 +160,8 @@ class CaptureProcessingTask implements EpcisTask {
                                     "Something broke on our side. Send the document again, and tell the operators if this happens twice.")),
                     now);
         }
-        CaptureEventSorter result = new CaptureEventSorter(pendingEpcisEventRepository, capture, rows, now);
+        CaptureEventOutcomeClassifier result =
+                new CaptureEventOutcomeClassifier(pendingEpcisEventRepository, capture, rows, now);
         if (stopped) {
             result.rollBack();
         }

@@ -2,7 +2,7 @@ package com.jitrace.app.exchange.epcis.capture;
 
 import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
-import com.jitrace.app.exchange.epcis.step.CaptureBacklog;
+import com.jitrace.app.exchange.epcis.step.EarlierCaptureLeftovers;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +21,7 @@ final class DuplicateEventFilter {
     final List<Integer> repeated = new ArrayList<>();
     final List<Integer> waiting = new ArrayList<>();
     final List<EpcisEventFault> errors = new ArrayList<>();
-    final CaptureBacklog backlog;
+    final EarlierCaptureLeftovers backlog;
 
     /** Of the read model, before any goods are looked up. */
     final long height;
@@ -57,7 +57,7 @@ final class DuplicateEventFilter {
                         PendingEpcisEventRepository.OpenEvent::key,
                         row -> row.hold().rest(),
                         (one, copy) -> one));
-        backlog = new CaptureBacklog(
+        backlog = new EarlierCaptureLeftovers(
                 rests,
                 pendingEpcisEventRepository.unfilledUnits(rests.keySet()),
                 events.values().stream()

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.chain.entry.NoteStatement;
+import com.jitrace.chain.entry.DocumentCommitmentStatement;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.merkle.MerkleLogTree;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -23,7 +23,7 @@ class EpcisAnchorTask implements EpcisTask {
     private static final int ANCHORS_PER_TURN_MAX = 50;
 
     private final UnitOfWork unitOfWork;
-    private final CaptureSenderContext captureSenderContext;
+    private final CaptureSenderImpersonation captureSenderImpersonation;
     private final SigningPartyFinder signingPartyFinder;
     private final Outbox outbox;
     private final CaptureFinisher captureFinisher;
@@ -33,14 +33,14 @@ class EpcisAnchorTask implements EpcisTask {
     @Inject
     EpcisAnchorTask(
             UnitOfWork unitOfWork,
-            CaptureSenderContext captureSenderContext,
+            CaptureSenderImpersonation captureSenderImpersonation,
             SigningPartyFinder signingPartyFinder,
             Outbox outbox,
             CaptureFinisher captureFinisher,
             EpcisAnchorRepository epcisAnchorRepository,
             EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory) {
         this.unitOfWork = unitOfWork;
-        this.captureSenderContext = captureSenderContext;
+        this.captureSenderImpersonation = captureSenderImpersonation;
         this.signingPartyFinder = signingPartyFinder;
         this.outbox = outbox;
         this.captureFinisher = captureFinisher;
@@ -57,7 +57,7 @@ class EpcisAnchorTask implements EpcisTask {
         Progress progress = open.isEmpty() ? Progress.IDLE : Progress.WAITS_FOR_CHAIN;
         for (DueAnchor anchor : open) {
             if (!anchor.onItsWay()) {
-                captureSenderContext.actAs(organisation, anchor.account());
+                captureSenderImpersonation.actAs(organisation, anchor.account());
                 progress = advanceOne(anchor, signingPartyFinder.of(organisation));
             }
         }
@@ -83,7 +83,7 @@ class EpcisAnchorTask implements EpcisTask {
                             author.get(),
                             "epcis",
                             who,
-                            List.of(new NoteStatement(MerkleLogTree.rootOfHashes(Hash.split(leaves))
+                            List.of(new DocumentCommitmentStatement(MerkleLogTree.rootOfHashes(Hash.split(leaves))
                                     .hex()))));
             return;
         }

@@ -3,7 +3,7 @@ package com.jitrace.app.exchange.epcis.capture;
 import com.jitrace.app.exchange.epcis.format.EpcisDocument;
 import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import com.jitrace.app.exchange.epcis.format.EpcisException;
-import com.jitrace.app.exchange.epcis.format.LimitedDocumentStream;
+import com.jitrace.app.exchange.epcis.format.LimitedEpcisDocumentStream;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.app.limit.ReadMemoryBudget;
@@ -92,9 +92,9 @@ public class EpcisCaptureService {
                 StandardOpenOption.READ,
                 StandardOpenOption.WRITE,
                 StandardOpenOption.DELETE_ON_CLOSE)) {
-            file.transferFrom(Channels.newChannel(document), 0, LimitedDocumentStream.DOCUMENT_BYTES_MAX + 1L);
+            file.transferFrom(Channels.newChannel(document), 0, LimitedEpcisDocumentStream.DOCUMENT_BYTES_MAX + 1L);
             // transferFrom hides a failure after the first bytes, such as that of a body over its limit
-            LimitedDocumentStream.requireSize(file.size() + document.readNBytes(1).length);
+            LimitedEpcisDocumentStream.requireSize(file.size() + document.readNBytes(1).length);
             if (!ReadMemoryBudget.isEnoughFor(file.size() * HEAP_BYTES_PER_BYTE)) {
                 throw new EpcisException(
                         EpcisException.Kind.CAPTURE_LIMIT,
@@ -148,8 +148,8 @@ public class EpcisCaptureService {
     }
 
     public Optional<EpcisCapture> find(String id) {
-        return unitOfWork.inTransaction(
-                () -> epcisCaptureRepositoryFactory.of(id).map(rows -> rows.read(LimitedDocumentStream.EVENTS_MAX)));
+        return unitOfWork.inTransaction(() ->
+                epcisCaptureRepositoryFactory.of(id).map(rows -> rows.read(LimitedEpcisDocumentStream.EVENTS_MAX)));
     }
 
     /**

@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.epcis.capture;
 
 import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
-import com.jitrace.app.exchange.epcis.format.LimitedDocumentStream;
+import com.jitrace.app.exchange.epcis.format.LimitedEpcisDocumentStream;
 import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
 import com.jitrace.app.exchange.epcis.step.EpcisHoldReason;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
@@ -253,7 +253,7 @@ class PendingEpcisEventRepository {
                         now,
                         EVENTS_MAX)
                 .list(session, row -> Map.entry(row.getString("event_key"), row.getInt("characters")))) {
-            if (characters < LimitedDocumentStream.DOCUMENT_BYTES_MAX / 4) {
+            if (characters < LimitedEpcisDocumentStream.DOCUMENT_BYTES_MAX / 4) {
                 keys.add(event.getKey());
             }
             characters += event.getValue();

@@ -2,7 +2,7 @@ package com.jitrace.app.exchange.epcis.capture;
 
 import com.jitrace.app.exchange.epcis.step.EpcisHoldReason;
 import com.jitrace.app.exchange.epcis.step.NoMovementReason;
-import com.jitrace.app.exchange.epcis.step.OutsideCustomerRepository;
+import com.jitrace.app.exchange.epcis.step.UnlistedCustomerGlnRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.background.WorkKind;
@@ -42,7 +42,7 @@ public class PendingEpcisEventService {
     private final CaptureJobRepository captureJobRepository;
     private final EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory;
     private final PendingEpcisEventRepository pendingEpcisEventRepository;
-    private final OutsideCustomerRepository outsideCustomerRepository;
+    private final UnlistedCustomerGlnRepository unlistedCustomerGlnRepository;
 
     @Inject
     PendingEpcisEventService(
@@ -52,14 +52,14 @@ public class PendingEpcisEventService {
             CaptureJobRepository captureJobRepository,
             EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory,
             PendingEpcisEventRepository pendingEpcisEventRepository,
-            OutsideCustomerRepository outsideCustomerRepository) {
+            UnlistedCustomerGlnRepository unlistedCustomerGlnRepository) {
         this.unitOfWork = unitOfWork;
         this.runner = runner;
         this.chainAvailability = chainAvailability;
         this.captureJobRepository = captureJobRepository;
         this.epcisCaptureRepositoryFactory = epcisCaptureRepositoryFactory;
         this.pendingEpcisEventRepository = pendingEpcisEventRepository;
-        this.outsideCustomerRepository = outsideCustomerRepository;
+        this.unlistedCustomerGlnRepository = unlistedCustomerGlnRepository;
     }
 
     private long overdueBefore() {
@@ -112,7 +112,7 @@ public class PendingEpcisEventService {
     public boolean runAsSales(String capture) {
         chainAvailability.mustBeOpen();
         return ifOpen(capture, rows -> {
-            outsideCustomerRepository.add(unlisted(rows));
+            unlistedCustomerGlnRepository.add(unlisted(rows));
             reopen(rows);
         });
     }
@@ -143,13 +143,13 @@ public class PendingEpcisEventService {
     }
 
     public List<String> outsideCustomers() {
-        return unitOfWork.inTransaction(outsideCustomerRepository::all);
+        return unitOfWork.inTransaction(unlistedCustomerGlnRepository::all);
     }
 
     /** Later shipments to this GLN wait again. */
     public void forgetCustomer(String gln) {
         unitOfWork.inTransaction(() -> {
-            outsideCustomerRepository.remove(gln);
+            unlistedCustomerGlnRepository.remove(gln);
             return true;
         });
     }

@@ -37,7 +37,7 @@ public final class EpcisDocument {
     /** Throws {@link EpcisException} when the document as a whole cannot be read, or passes a limit. A single event counts as a document. */
     public static EpcisDocument read(InputStream bytes) {
         EpcisDocument document = new EpcisDocument();
-        LimitedDocumentStream limits = new LimitedDocumentStream(bytes);
+        LimitedEpcisDocumentStream limits = new LimitedEpcisDocumentStream(bytes);
         try {
             InputStream in = new BufferedInputStream(limits);
             in.mark(LOOK_AHEAD_BYTES);
@@ -59,7 +59,7 @@ public final class EpcisDocument {
 
     /** Reads any JSON object within the limits of an event, such as a query; throws {@link EpcisException}. */
     public static JsonObject readObject(InputStream bytes) {
-        LimitedDocumentStream limits = new LimitedDocumentStream(bytes);
+        LimitedEpcisDocumentStream limits = new LimitedEpcisDocumentStream(bytes);
         return EpcisJsonReader.read(limits, limits, EpcisJsonReader::whole);
     }
 
@@ -78,8 +78,8 @@ public final class EpcisDocument {
         } catch (EpcisException | DateTimeException e) {
             faults.add(new EpcisEventFault(position, "epcis.form", String.valueOf(e.getMessage())));
         }
-        LimitedDocumentStream.require(
-                identifiers, LimitedDocumentStream.IDENTIFIERS_MAX, "EPCs and classes in a document");
+        LimitedEpcisDocumentStream.require(
+                identifiers, LimitedEpcisDocumentStream.IDENTIFIERS_MAX, "EPCs and classes in a document");
     }
 
     private ValidatedEpcisEvent checked(Unchecked one) {

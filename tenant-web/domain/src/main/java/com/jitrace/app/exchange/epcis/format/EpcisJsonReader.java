@@ -58,16 +58,16 @@ final class EpcisJsonReader {
     }
 
     private final JsonParser parser;
-    private final LimitedDocumentStream limits;
+    private final LimitedEpcisDocumentStream limits;
     private final Deque<Members> events = new ArrayDeque<>();
     private boolean hasEventList;
 
-    private EpcisJsonReader(JsonParser parser, LimitedDocumentStream limits) {
+    private EpcisJsonReader(JsonParser parser, LimitedEpcisDocumentStream limits) {
         this.parser = parser;
         this.limits = limits;
     }
 
-    static <T> T read(InputStream in, LimitedDocumentStream limits, Function<EpcisJsonReader, T> work) {
+    static <T> T read(InputStream in, LimitedEpcisDocumentStream limits, Function<EpcisJsonReader, T> work) {
         try (JsonParser parser = JsonTreeEditor.PROVIDER.createParser(new FillingReader(in))) {
             return work.apply(new EpcisJsonReader(parser, limits));
         } catch (JsonException | NoSuchElementException e) {

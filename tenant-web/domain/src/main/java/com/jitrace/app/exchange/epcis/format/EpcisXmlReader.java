@@ -39,7 +39,7 @@ final class EpcisXmlReader extends XMLFilterImpl {
     private static final Schema VERSION_1 = schema("/xsd/1_2_0/EPCglobal-epcis-query-1_2.xsd");
     private static final Schema VERSION_2 = schema("/xsd/2_0_0/EPCglobal-epcis-query-2_0.xsd");
 
-    private final LimitedDocumentStream limits;
+    private final LimitedEpcisDocumentStream limits;
     private final EpcisDocument document;
     private final NamespaceSupport inScope = new NamespaceSupport();
     private final Map<String, String> declared = new TreeMap<>();
@@ -51,7 +51,7 @@ final class EpcisXmlReader extends XMLFilterImpl {
     private String eventFault = "";
     private Optional<Locator> locator = Optional.empty();
 
-    EpcisXmlReader(LimitedDocumentStream limits, EpcisDocument document) {
+    EpcisXmlReader(LimitedEpcisDocumentStream limits, EpcisDocument document) {
         this.limits = limits;
         this.document = document;
     }

@@ -5,9 +5,9 @@ import com.jitrace.app.exchange.epcis.store.CapturedEntryRepository;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.code.CodeRevealService;
-import com.jitrace.app.goods.code.CodeRevealService.CodePurpose;
-import com.jitrace.app.goods.code.CodeRevealService.RevealedCodes;
+import com.jitrace.app.goods.code.ItemCodeAccessService;
+import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
+import com.jitrace.app.goods.code.ItemCodeAccessService.RevealedCodes;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.background.WorkKind;
@@ -17,7 +17,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.EntryFeedQueries;
 import com.jitrace.app.sync.readmodel.ItemHistoryQueries;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ public class EpcisEventGenerationTask implements EpcisTask {
     private final OrganisationDirectory organisationDirectory;
     private final CodeLookup codeLookup;
     private final WorkRunner runner;
-    private final CodeRevealService codeRevealService;
+    private final ItemCodeAccessService itemCodeAccessService;
     private final CapturedEntryRepository capturedEntryRepository;
     private final EpcisEventRepository epcisEventRepository;
     private final ItemHistoryQueries itemHistoryQueries;
@@ -60,13 +60,13 @@ public class EpcisEventGenerationTask implements EpcisTask {
             OrganisationDirectory organisationDirectory,
             CodeLookup codeLookup,
             WorkRunner runner,
-            CodeRevealService codeRevealService,
+            ItemCodeAccessService itemCodeAccessService,
             CapturedEntryRepository capturedEntryRepository,
             EpcisEventRepository epcisEventRepository,
             ItemHistoryQueries itemHistoryQueries,
             EntryFeedQueries entryFeedQueries,
             RecordedEntryReader recordedEntryReader) {
-        this.codeRevealService = codeRevealService;
+        this.itemCodeAccessService = itemCodeAccessService;
         this.unitOfWork = unitOfWork;
         this.organisationDirectory = organisationDirectory;
         this.codeLookup = codeLookup;
@@ -134,7 +134,7 @@ public class EpcisEventGenerationTask implements EpcisTask {
                 .flatMap(RecordedEntryEvent::serials)
                 .collect(Collectors.groupingBy(
                         GoodsSelection.Range::ref, Collectors.summingLong(RecordedEntryEvent::count)))
-                .forEach((ref, count) -> codeRevealService
+                .forEach((ref, count) -> itemCodeAccessService
                         .open(reader, CodePurpose.EVENTS, ref, count)
                         .ifPresent(codes -> revealed.put(ref, codes)));
         return revealed;
@@ -149,7 +149,7 @@ public class EpcisEventGenerationTask implements EpcisTask {
                                 () -> IntStream.rangeClosed(range.first(), range.last())
                                         .boxed()
                                         .collect(Collectors.toMap(
-                                                index -> new ItemName(range.ref(), index),
+                                                index -> new ItemReference(range.ref(), index),
                                                 index -> codes.serial(index)
                                                         .orElseThrow()
                                                         .uri(Epc.HOST)))))));

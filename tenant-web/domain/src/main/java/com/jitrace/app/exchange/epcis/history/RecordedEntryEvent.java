@@ -6,11 +6,11 @@ import com.jitrace.app.exchange.epcis.format.ExtensionNamespaces;
 import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.code.CodeRevealService.RevealedCodes;
 import com.jitrace.app.goods.code.IssuedBatch;
+import com.jitrace.app.goods.code.ItemCodeAccessService.RevealedCodes;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.json.JsonFactory;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.time.Instant;
@@ -57,7 +57,7 @@ final class RecordedEntryEvent {
     record Head(long leaf, String act, long at, String author, String region) {}
 
     final Head head;
-    final Map<ItemName, String> adoptedEpcs = new HashMap<>();
+    final Map<ItemReference, String> adoptedEpcs = new HashMap<>();
     final List<GoodsSelection.Range> items = new ArrayList<>();
     final Set<String> units = new LinkedHashSet<>();
     /** By class; 0 stands for all of it. */
@@ -175,7 +175,7 @@ final class RecordedEntryEvent {
         return Optional.ofNullable(revealed.get(ref))
                 .filter(codes -> showsSerials)
                 .map(codes -> codes.isAdopted()
-                        ? adoptedEpcs.get(new ItemName(ref, index))
+                        ? adoptedEpcs.get(new ItemReference(ref, index))
                         : product(codes.batch()) + "/21/" + codes.code(index).value())
                 .orElse("urn:jitrace:item:" + ref + ":" + index);
     }

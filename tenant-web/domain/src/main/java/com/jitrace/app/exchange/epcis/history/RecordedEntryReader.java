@@ -10,13 +10,13 @@ import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.json.JsonFactory;
-import com.jitrace.app.sync.readmodel.BatchQueries;
+import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
+import com.jitrace.app.sync.readmodel.CountedPartsMovement;
 import com.jitrace.app.sync.readmodel.EntryContentQueries;
 import com.jitrace.app.sync.readmodel.EntryContentQueries.RecallChange;
-import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.PartOriginQueries;
-import com.jitrace.app.sync.readmodel.StockEvent;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import jakarta.json.JsonArrayBuilder;
@@ -36,24 +36,24 @@ class RecordedEntryReader {
     private final DespatchRepository despatchRepository;
     private final ItemEventRepository itemEventRepository;
     private final EntryContentQueries entryContentQueries;
-    private final BatchQueries batchQueries;
+    private final BatchLotAndProductQueries batchLotAndProductQueries;
     private final PartOriginQueries partOriginQueries;
-    private final EpcisHistoryQueries epcisHistoryQueries;
+    private final EpcisGs1IdentifierQueries epcisGs1IdentifierQueries;
 
     @Inject
     RecordedEntryReader(
             DespatchRepository despatchRepository,
             ItemEventRepository itemEventRepository,
             EntryContentQueries entryContentQueries,
-            BatchQueries batchQueries,
+            BatchLotAndProductQueries batchLotAndProductQueries,
             PartOriginQueries partOriginQueries,
-            EpcisHistoryQueries epcisHistoryQueries) {
+            EpcisGs1IdentifierQueries epcisGs1IdentifierQueries) {
         this.despatchRepository = despatchRepository;
         this.itemEventRepository = itemEventRepository;
         this.entryContentQueries = entryContentQueries;
-        this.batchQueries = batchQueries;
+        this.batchLotAndProductQueries = batchLotAndProductQueries;
         this.partOriginQueries = partOriginQueries;
-        this.epcisHistoryQueries = epcisHistoryQueries;
+        this.epcisGs1IdentifierQueries = epcisGs1IdentifierQueries;
     }
 
     /**
@@ -61,8 +61,8 @@ class RecordedEntryReader {
      * @param captured the names of entries that have their events already
      */
     List<RecordedEntryEvent> read(long leaf, Set<String> own, Set<String> captured) {
-        List<ItemEvent> steps =
-                itemEventRepository.after(new ItemEvent.Id(leaf, -1), entryContentQueries.countSteps(leaf));
+        List<ItemJourneyStep> steps =
+                itemEventRepository.after(new ItemJourneyStep.Id(leaf, -1), entryContentQueries.countSteps(leaf));
         // a partial lift ends the whole flag, and sets a new one for the rest
         Stream<Optional<RecordedEntryEvent>> found = steps.isEmpty()
                 ? Stream.concat(Stream.of(ofStock(leaf, own)), ofRecalls(leaf))
@@ -72,10 +72,10 @@ class RecordedEntryReader {
                 .toList();
     }
 
-    private Optional<RecordedEntryEvent> ofItems(List<ItemEvent> steps, Set<String> own, Set<String> captured) {
-        ItemEvent first = steps.getFirst();
-        Set<String> refs = steps.stream().map(ItemEvent::ref).collect(Collectors.toSet());
-        long ownBatches = batchQueries.countOwn(refs);
+    private Optional<RecordedEntryEvent> ofItems(List<ItemJourneyStep> steps, Set<String> own, Set<String> captured) {
+        ItemJourneyStep first = steps.getFirst();
+        Set<String> refs = steps.stream().map(ItemJourneyStep::ref).collect(Collectors.toSet());
+        long ownBatches = batchLotAndProductQueries.countOwn(refs);
         boolean takesPart =
                 Stream.of(first.author(), first.toParty(), first.sender()).anyMatch(own::contains);
         if (captured.contains(first.entry()) || (ownBatches == 0 && !takesPart)) {
@@ -99,7 +99,7 @@ class RecordedEntryReader {
                 .filter(step -> step.viaUnit().isEmpty())
                 .forEach(step -> entry.items.add(new GoodsSelection.Range(step.ref(), step.first(), step.last())));
         steps.stream()
-                .map(ItemEvent::viaUnit)
+                .map(ItemJourneyStep::viaUnit)
                 .filter(id -> !id.isEmpty())
                 .distinct()
                 .forEach(id -> entry.units.add(unit(id)));
@@ -124,8 +124,8 @@ class RecordedEntryReader {
                     Optional.of(new GoodsSelection.Range(parts.parentRef(), parts.parentIndex(), parts.parentIndex()));
             entry.items.add(new GoodsSelection.Range(parts.partRef(), parts.partFirst(), parts.partLast()));
         }
-        for (StockEvent counted : entryContentQueries.stockEvents(leaf)) {
-            StockEvent.Flow flow = counted.flow();
+        for (CountedPartsMovement counted : entryContentQueries.stockEvents(leaf)) {
+            CountedPartsMovement.Flow flow = counted.flow();
             String[] item = (flow.to().contains("/") ? flow.to() : flow.from()).split("/", -1);
             entry.parentItem = Optional.of(
                     new GoodsSelection.Range(item[0], Integer.parseInt(item[1]), Integer.parseInt(item[1])));
@@ -136,7 +136,7 @@ class RecordedEntryReader {
 
     private Optional<RecordedEntryEvent> ofStock(long leaf, Set<String> own) {
         return entryContentQueries.stockEvents(leaf).stream().findFirst().flatMap(counted -> {
-            StockEvent.Flow flow = counted.flow();
+            CountedPartsMovement.Flow flow = counted.flow();
             boolean built = !counted.act().equals("stock");
             RecordedEntryEvent entry = new RecordedEntryEvent(new RecordedEntryEvent.Head(
                     leaf, built ? counted.act() : act(flow), counted.blockTime(), counted.author(), counted.region()));
@@ -148,7 +148,7 @@ class RecordedEntryReader {
         });
     }
 
-    private static String act(StockEvent.Flow flow) {
+    private static String act(CountedPartsMovement.Flow flow) {
         if (flow.from().isEmpty()) {
             return "commission";
         }
@@ -176,7 +176,7 @@ class RecordedEntryReader {
                         .add(
                                 act.equals("lift") ? "unset" : "set",
                                 JsonFactory.array().add("recalled")));
-        long batchCount = batchQueries.sizeOf(all.getFirst().target());
+        long batchCount = batchLotAndProductQueries.sizeOf(all.getFirst().target());
         entry.showsSerials = batchCount > 0;
         for (RecallChange one : all) {
             String id = one.target();
@@ -205,7 +205,7 @@ class RecordedEntryReader {
                 .limit(2)
                 .toList();
         Optional<ProductionLot> sole =
-                lots.size() == 1 ? epcisHistoryQueries.findLot(lots.getFirst()) : Optional.empty();
+                lots.size() == 1 ? epcisGs1IdentifierQueries.findLot(lots.getFirst()) : Optional.empty();
         sole.ifPresent(lot -> {
             JsonObjectBuilder ilmd = JsonFactory.object().add("cbvmda:lotNumber", lot.label());
             lot.days().expires().ifPresent(day -> ilmd.add("cbvmda:itemExpirationDate", day.toString()));
@@ -243,7 +243,7 @@ class RecordedEntryReader {
     private JsonArrayBuilder party(String member, String party, Set<String> own) {
         JsonArrayBuilder list = JsonFactory.array()
                 .add(JsonFactory.object().add("type", "possessing_party").add(member, EpcisEvent.PARTY_URN + party));
-        List<String> glns = epcisHistoryQueries.firstTwoGlns(own.contains(party) ? "" : party);
+        List<String> glns = epcisGs1IdentifierQueries.firstTwoGlns(own.contains(party) ? "" : party);
         return glns.size() == 1 && !glns.getFirst().isEmpty()
                 ? list.add(
                         JsonFactory.object().add("type", "location").add(member, Epc.HOST + "/414/" + glns.getFirst()))
@@ -251,7 +251,7 @@ class RecordedEntryReader {
     }
 
     private String unit(String id) {
-        return epcisHistoryQueries
+        return epcisGs1IdentifierQueries
                 .unitNumber(id)
                 .filter(number -> !UnitNumber.isOwn(number))
                 .map(number -> ScannedLabelText.printed(number)
@@ -262,14 +262,14 @@ class RecordedEntryReader {
     }
 
     private String product(String id) {
-        return epcisHistoryQueries
+        return epcisGs1IdentifierQueries
                 .gtinOf(id)
                 .map(gtin -> Epc.HOST + "/01/" + gtin)
                 .orElse("urn:jitrace:product:" + id);
     }
 
     private String lot(String id) {
-        return epcisHistoryQueries
+        return epcisGs1IdentifierQueries
                 .lotName(id)
                 .map(lot -> Epc.HOST + "/01/" + lot.gtin() + "/10/" + escaped(lot.label()))
                 .orElse("urn:jitrace:lot:" + id);

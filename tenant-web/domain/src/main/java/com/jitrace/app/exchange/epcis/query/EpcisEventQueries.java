@@ -99,7 +99,7 @@ final class EpcisEventQueries {
         return query.byEventTime ? "epcis_event_time" : "PRIMARY";
     }
 
-    EpcisEventPage page(PageToken start, int perPage) {
+    EpcisPagedQueryResult page(PageToken start, int perPage) {
         List<EpcisDocumentWriter.Dated> found = new ArrayList<>();
         PageToken at = start;
         int examined = 0;
@@ -112,7 +112,7 @@ final class EpcisEventQueries {
                             perPage + 1,
                             Math.max(CANDIDATES_MIN, Math.min(examined * 2, EXAMINED_EVENTS_MAX - examined))));
             if (candidates.isEmpty()) {
-                return new EpcisEventPage(found, Optional.empty());
+                return new EpcisPagedQueryResult(found, Optional.empty());
             }
             Map<Long, EpcisEventRepository.Row> rows = epcisEventRepository
                     .withIds(candidates.stream()
@@ -123,13 +123,13 @@ final class EpcisEventQueries {
                     .collect(Collectors.toMap(EpcisEventRepository.Row::id, row -> row));
             for (Candidate one : candidates) {
                 if (at.given() >= query.countLimit.orElse(Integer.MAX_VALUE)) {
-                    return new EpcisEventPage(found, Optional.empty());
+                    return new EpcisPagedQueryResult(found, Optional.empty());
                 }
                 EpcisEventRepository.Row row = rows.get(one.id());
                 if (row != null && query.matches(row.kept())) {
                     characters += one.characters();
                     if (found.size() == perPage || (!found.isEmpty() && characters > PAGE_CHARACTERS_MAX)) {
-                        return new EpcisEventPage(found, Optional.of(at));
+                        return new EpcisPagedQueryResult(found, Optional.of(at));
                     }
                     found.add(row.dated());
                 }
@@ -138,7 +138,7 @@ final class EpcisEventQueries {
                 examinedCharacters += one.characters();
             }
         }
-        return new EpcisEventPage(found, Optional.of(at));
+        return new EpcisPagedQueryResult(found, Optional.of(at));
     }
 
     /** The next ones, but no more than fit into a page. */

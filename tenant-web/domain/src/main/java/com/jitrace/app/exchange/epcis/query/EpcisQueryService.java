@@ -52,7 +52,7 @@ public class EpcisQueryService {
      *
      * @param token of the page, or "" for the first
      */
-    public EpcisEventPage page(Map<String, List<String>> parameters, String token, int perPage) {
+    public EpcisPagedQueryResult page(Map<String, List<String>> parameters, String token, int perPage) {
         OrganisationId self = teamService.leader().organisation();
         EpcisEventQuery query = new EpcisEventQuery(parameters, link -> epcisEventGenerationTask.entriesOf(self, link));
         if (token.isEmpty()) {
@@ -85,7 +85,7 @@ public class EpcisQueryService {
                         EpcisException.Kind.QUERY_TOO_COMPLEX,
                         "So many events are not counted in advance. Leave maxEventCount out, or narrow the query.");
             }
-            EpcisEventPage page = search.page(next.get(), PAGE_EVENTS_MAX);
+            EpcisPagedQueryResult page = search.page(next.get(), PAGE_EVENTS_MAX);
             if (next.get().given() + page.events().size() > limit) {
                 throw new EpcisException(EpcisException.Kind.QUERY_TOO_LARGE, "More than " + limit + " events match.");
             }

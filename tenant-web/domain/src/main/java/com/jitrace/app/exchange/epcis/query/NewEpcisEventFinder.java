@@ -48,7 +48,7 @@ public class NewEpcisEventFinder {
                 new EpcisEventQuery(inOrder, link -> epcisEventGenerationTask.entriesOf(organisation, link));
         return databases.readOnly(organisation, () -> {
             long newest = epcisEventRepository.lastId();
-            EpcisEventPage page = epcisEventQueriesFactory
+            EpcisPagedQueryResult page = epcisEventQueriesFactory
                     .create(query)
                     .page(new PageToken(cursor, 0, newest, 0), EpcisQueryService.PAGE_EVENTS_MAX);
             return new Found(

@@ -1,8 +1,8 @@
 package com.jitrace.app.exchange.epcis.step;
 
 import com.jitrace.app.goods.adoption.AdoptedBatchQueries;
-import com.jitrace.app.goods.adoption.SerialPermit;
-import com.jitrace.app.goods.adoption.SerialPermitRepository;
+import com.jitrace.app.goods.adoption.SerialAdoptionPermit;
+import com.jitrace.app.goods.adoption.SerialAdoptionPermitRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import java.util.HashMap;
@@ -18,16 +18,16 @@ import java.util.Set;
  * @param adopting the GTINs that have a permit or adopted serials
  * @param prefixes the brands' GS1 company prefixes
  */
-record BrandSerialSchemes(Map<String, SerialPermit> permits, Set<String> adopting, Set<String> prefixes) {
+record BrandSerialSchemes(Map<String, SerialAdoptionPermit> permits, Set<String> adopting, Set<String> prefixes) {
     static BrandSerialSchemes read(
             AdoptedBatchQueries adoptedBatchQueries,
-            SerialPermitRepository serialPermitRepository,
+            SerialAdoptionPermitRepository serialAdoptionPermitRepository,
             Databases databases,
             List<Organisation> brands) {
         BrandSerialSchemes all = new BrandSerialSchemes(new HashMap<>(), new HashSet<>(), new HashSet<>());
         for (Organisation brand : brands) {
             databases
-                    .readOnly(brand.id(), serialPermitRepository::all)
+                    .readOnly(brand.id(), serialAdoptionPermitRepository::all)
                     .forEach(permit -> all.permits.put(permit.gtin(), permit));
             all.adopting.addAll(databases.readOnly(brand.id(), adoptedBatchQueries::gtins));
             all.prefixes.addAll(List.of(brand.prefixes().split(" ", -1)));

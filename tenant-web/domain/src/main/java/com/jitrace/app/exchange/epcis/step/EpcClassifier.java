@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.epcis.step;
 
 import com.jitrace.app.exchange.epcis.format.Epc;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -24,7 +24,7 @@ final class EpcClassifier {
 
     private final DocumentEpcResolver document;
 
-    EpcClassifier(DocumentEpcResolver document, AuthorisedAct kind, List<String> epcs) {
+    EpcClassifier(DocumentEpcResolver document, AuthorisableAct kind, List<String> epcs) {
         this.document = document;
         for (String epc : epcs) {
             document.item(epc).ifPresentOrElse(named.items()::add, () -> sort(kind, epc));
@@ -35,7 +35,7 @@ final class EpcClassifier {
             named.items().removeAll(inside.items());
             named.units().removeAll(inside.units());
         }
-        if (kind == AuthorisedAct.PACK) {
+        if (kind == AuthorisableAct.PACK) {
             Set<String> series =
                     named.units().stream().map(EpcClassifier::series).collect(Collectors.toSet());
             unknown.stream()
@@ -44,14 +44,15 @@ final class EpcClassifier {
         }
     }
 
-    private void sort(AuthorisedAct kind, String epc) {
+    private void sort(AuthorisableAct kind, String epc) {
         String label = DocumentEpcResolver.label(epc);
         if (document.isAwaitedSerial(epc)) {
             awaited.add(epc);
         } else if (label.isEmpty()
                 || (document.isUnknownSerial(epc) && !document.serials.isOfBrand(Epc.part(epc, "01")))) {
             return;
-        } else if ((kind == AuthorisedAct.RELEASE || kind == AuthorisedAct.CANCEL) && !document.isUnknownSerial(epc)) {
+        } else if ((kind == AuthorisableAct.RELEASE || kind == AuthorisableAct.CANCEL)
+                && !document.isUnknownSerial(epc)) {
             hasIdleUnits = true;
         } else if (document.unfilled.contains(label)) {
             awaited.add(epc);

@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.epcis.step;
 
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,7 +32,7 @@ final class EpcisDocumentOutline {
         if (counts) {
             times.put(place, event.time());
             EpcisActMapping.of(event)
-                    .filter(AuthorisedAct.RELEASE::equals)
+                    .filter(AuthorisableAct.RELEASE::equals)
                     .ifPresent(release -> commissioned.put(place, named));
         }
     }

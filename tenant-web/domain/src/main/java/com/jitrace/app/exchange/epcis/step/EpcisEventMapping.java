@@ -4,7 +4,7 @@ import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +21,7 @@ record EpcisEventMapping(int place, EpcisEvent event, EpcisMappingContext contex
             "TransformationEvent", "decommissioning", "void_shipping", "shipping", "receiving", "recalled", "stolen");
 
     void map() {
-        Optional<AuthorisedAct> kind = EpcisActMapping.of(event);
+        Optional<AuthorisableAct> kind = EpcisActMapping.of(event);
         List<String> epcs = event.epcs(EpcisEvent.EPC_FIELDS);
         Optional<String> invented = epcs.stream()
                 .filter(epc -> goods().isUnknownSerial(epc) && isOurProduct(epc) && !goods().isAwaitedSerial(epc))
@@ -44,7 +44,7 @@ record EpcisEventMapping(int place, EpcisEvent event, EpcisMappingContext contex
     }
 
     /** @param undone for a correction, what {@link EpcisEventStep#other} says of it */
-    void mapAs(AuthorisedAct kind, String undone) {
+    void mapAs(AuthorisableAct kind, String undone) {
         try {
             context.plan().requireRoom();
             if (event.epcs(EpcisEvent.CLASS_FIELDS).stream().anyMatch(this::isOurProduct)) {
@@ -61,11 +61,11 @@ record EpcisEventMapping(int place, EpcisEvent event, EpcisMappingContext contex
         }
     }
 
-    private void map(AuthorisedAct kind, String undone) {
+    private void map(AuthorisableAct kind, String undone) {
         String parent = parent();
         EpcClassifier found = new EpcClassifier(goods(), kind, epcs(kind, parent));
         DocumentPackingTracker.Contents named =
-                kind == AuthorisedAct.UNPACK && found.named.units().contains(parent)
+                kind == AuthorisableAct.UNPACK && found.named.units().contains(parent)
                         ? goods().units.contents(parent)
                         : found.named;
         Set<IssuedItem> items = goods().units.within(named).items();
@@ -83,7 +83,7 @@ record EpcisEventMapping(int place, EpcisEvent event, EpcisMappingContext contex
             if (!found.unknown.isEmpty()) {
                 await(kind, parent, found);
             }
-            new EpcisStepBuilder(this, named, items).add(kind, kind == AuthorisedAct.CORRECT ? undone : parent);
+            new EpcisStepBuilder(this, named, items).add(kind, kind == AuthorisableAct.CORRECT ? undone : parent);
         }
     }
 
@@ -98,48 +98,48 @@ record EpcisEventMapping(int place, EpcisEvent event, EpcisMappingContext contex
     }
 
     /** An aggregation that is shipped or received moves as its parent, if that is known. */
-    private List<String> epcs(AuthorisedAct kind, String parent) {
+    private List<String> epcs(AuthorisableAct kind, String parent) {
         List<String> left = rest.orElse(List.of());
         List<String> named = left.isEmpty() ? event.epcs(List.of("epcList", "childEPCs")) : left;
-        if (!event.isAggregation() || kind == AuthorisedAct.PACK || !left.isEmpty()) {
+        if (!event.isAggregation() || kind == AuthorisableAct.PACK || !left.isEmpty()) {
             return named;
         }
         boolean known = goods().packed.contains(parent);
-        boolean asParent = kind == AuthorisedAct.UNPACK
+        boolean asParent = kind == AuthorisableAct.UNPACK
                 ? !known
                         || (named.isEmpty() && event.values("childQuantityList").isEmpty())
                 : known || named.isEmpty();
         return asParent || goods().unfilled.contains(parent)
                 ? Stream.concat(
                                 Stream.of(event.word("parentID")),
-                                kind == AuthorisedAct.UNPACK ? Stream.empty() : named.stream())
+                                kind == AuthorisableAct.UNPACK ? Stream.empty() : named.stream())
                         .toList()
                 : named;
     }
 
-    private void withoutGoods(AuthorisedAct kind, String parent, EpcClassifier found) {
+    private void withoutGoods(AuthorisableAct kind, String parent, EpcClassifier found) {
         if (goods().item(event.word("parentID")).isPresent()) {
             warn("epcis.only-noted", "It names no children that were issued here, so it moves nothing.");
         } else if (!found.hasIdleUnits) {
             note(NoMovementReason.OTHER_GOODS);
-        } else if (kind == AuthorisedAct.RELEASE) {
+        } else if (kind == AuthorisableAct.RELEASE) {
             note(NoMovementReason.CASE_LABEL);
-        } else if (kind == AuthorisedAct.CANCEL) {
+        } else if (kind == AuthorisableAct.CANCEL) {
             warn(
                     "epcis.only-noted",
                     "The end of a case's label leaves its items as they are. Name the items to cancel their codes.");
         } else {
             warn("epcis.unknown-unit", "Its units hold no goods with codes, so it is only noted.");
         }
-        if (kind == AuthorisedAct.PACK && !parent.isEmpty()) {
+        if (kind == AuthorisableAct.PACK && !parent.isEmpty()) {
             goods().packed.add(parent);
         }
     }
 
-    private void await(AuthorisedAct kind, String parent, EpcClassifier found) {
+    private void await(AuthorisableAct kind, String parent, EpcClassifier found) {
         String epc = found.missing().getFirst();
         EpcisEventFault refusal =
-                kind == AuthorisedAct.RELEASE ? goods().notAdopted.get(Epc.part(epc, "01")) : null;
+                kind == AuthorisableAct.RELEASE ? goods().notAdopted.get(Epc.part(epc, "01")) : null;
         if (refusal != null) {
             refuse(refusal.code(), refusal.detail());
             return;
@@ -147,7 +147,7 @@ record EpcisEventMapping(int place, EpcisEvent event, EpcisMappingContext contex
         boolean expected = !found.awaited.isEmpty()
                 || context.isSentByBrand()
                 || goods().serials.isOfBrand(Epc.part(epc, "00"));
-        String unfilled = kind == AuthorisedAct.PACK && !found.awaited.isEmpty() ? parent : "";
+        String unfilled = kind == AuthorisableAct.PACK && !found.awaited.isEmpty() ? parent : "";
         if (!unfilled.isEmpty()) {
             goods().unfilled.add(unfilled);
         }

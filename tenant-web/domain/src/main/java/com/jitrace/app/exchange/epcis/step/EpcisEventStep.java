@@ -4,14 +4,14 @@ import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
-import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.text.DateTimeInput;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonString;
@@ -34,11 +34,11 @@ import java.util.stream.Stream;
  * @param expires the day on which a released lot expires, or ""
  * @param values of packs' fields, by {@code pack.attribute}
  * @param lenient whether a refusal lets it wait for a person
- * @param forPartner see {@link StepAction#forPartner}
+ * @param forPartner see {@link MovementAction#forPartner}
  */
 public record EpcisEventStep(
         int place,
-        AuthorisedAct kind,
+        AuthorisableAct kind,
         List<String> codes,
         List<String> units,
         String other,
@@ -83,7 +83,7 @@ public record EpcisEventStep(
                 json.getOrDefault("values", JsonValue.EMPTY_JSON_OBJECT).asJsonObject();
         return new EpcisEventStep(
                 json.getInt("place"),
-                AuthorisedAct.valueOf(json.getString("kind")),
+                AuthorisableAct.valueOf(json.getString("kind")),
                 json.getJsonArray("codes").getValuesAs(JsonString::getString),
                 json.getJsonArray("units").getValuesAs(JsonString::getString),
                 json.getString("other"),
@@ -103,24 +103,24 @@ public record EpcisEventStep(
                 Optional.empty());
     }
 
-    StepAction action() {
+    MovementAction action() {
         return switch (kind) {
-            case RELEASE -> StepAction.Release.of(other, days());
-            case SHIP -> new StepAction.Ship(other, advice, forPartner);
-            case RECEIVE -> new StepAction.Receive(forPartner);
-            case CANCEL -> new StepAction.Cancel();
-            case SELL -> new StepAction.Sell(forPartner);
-            case RETURN -> new StepAction.Return();
-            case PACK -> StepAction.Pack.into(other);
-            case UNPACK -> new StepAction.Unpack(other);
-            case OBSERVE -> new StepAction.PackStep(other);
-            default -> new StepAction.Unpredictable(kind);
+            case RELEASE -> MovementAction.Release.of(other, days());
+            case SHIP -> new MovementAction.Ship(other, advice, forPartner);
+            case RECEIVE -> new MovementAction.Receive(forPartner);
+            case CANCEL -> new MovementAction.Cancel();
+            case SELL -> new MovementAction.Sell(forPartner);
+            case RETURN -> new MovementAction.Return();
+            case PACK -> MovementAction.Pack.into(other);
+            case UNPACK -> new MovementAction.Unpack(other);
+            case OBSERVE -> new MovementAction.PackStep(other);
+            default -> new MovementAction.Unpredictable(kind);
         };
     }
 
     /** Those of the items that it names, and of the one that they are built into. */
     Stream<Code> allCodes() {
-        boolean builds = kind == AuthorisedAct.ASSEMBLE || kind == AuthorisedAct.DISASSEMBLE;
+        boolean builds = kind == AuthorisableAct.ASSEMBLE || kind == AuthorisableAct.DISASSEMBLE;
         return Stream.concat(codes.stream(), builds ? Stream.of(other) : Stream.empty())
                 .map(Code::new);
     }

@@ -2,12 +2,12 @@ package com.jitrace.app.exchange.epcis.step;
 
 import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.CodeRevealService;
-import com.jitrace.app.goods.code.CodeRevealService.CodePurpose;
-import com.jitrace.app.goods.code.CodeRevealService.RevealedCodes;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.ItemCodeAccessService;
+import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
+import com.jitrace.app.goods.code.ItemCodeAccessService.RevealedCodes;
+import com.jitrace.app.goods.selection.AccessCheckedCodeResolver;
 import com.jitrace.app.goods.selection.ItemSet;
-import com.jitrace.app.goods.selection.VisibleCodeReader;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -28,24 +28,24 @@ import java.util.stream.IntStream;
 class EpcisGoodsFinder {
 
     private final Databases databases;
-    private final VisibleCodeReader visibleCodeReader;
+    private final AccessCheckedCodeResolver accessCheckedCodeResolver;
     private final UnitLabelRepository unitLabelRepository;
-    private final CodeRevealService codeRevealService;
+    private final ItemCodeAccessService itemCodeAccessService;
     private final EpcisStepQueries epcisStepQueries;
     private final UnitRepository unitRepository;
 
     @Inject
     EpcisGoodsFinder(
             Databases databases,
-            VisibleCodeReader visibleCodeReader,
+            AccessCheckedCodeResolver accessCheckedCodeResolver,
             UnitLabelRepository unitLabelRepository,
-            CodeRevealService codeRevealService,
+            ItemCodeAccessService itemCodeAccessService,
             EpcisStepQueries epcisStepQueries,
             UnitRepository unitRepository) {
         this.databases = databases;
-        this.visibleCodeReader = visibleCodeReader;
+        this.accessCheckedCodeResolver = accessCheckedCodeResolver;
         this.unitLabelRepository = unitLabelRepository;
-        this.codeRevealService = codeRevealService;
+        this.itemCodeAccessService = itemCodeAccessService;
         this.epcisStepQueries = epcisStepQueries;
         this.unitRepository = unitRepository;
     }
@@ -57,7 +57,7 @@ class EpcisGoodsFinder {
         Map<String, IssuedItem> items = located(self, codes);
         items.putAll(located(
                 self,
-                visibleCodeReader.read(
+                accessCheckedCodeResolver.read(
                         self,
                         outline.epcs.stream()
                                 .filter(epc -> !items.containsKey(epc)
@@ -89,7 +89,7 @@ class EpcisGoodsFinder {
     }
 
     private Map<String, IssuedItem> located(OrganisationId self, Map<String, Code> codes) {
-        Map<Code, IssuedItem> issued = visibleCodeReader.locate(self, codes.values());
+        Map<Code, IssuedItem> issued = accessCheckedCodeResolver.locate(self, codes.values());
         Map<String, IssuedItem> items = new HashMap<>();
         codes.forEach((epc, code) -> Optional.ofNullable(issued.get(code))
                 .filter(item -> !epc.startsWith(Epc.HOST) || item.gtin().value().equals(Epc.part(epc, "01")))
@@ -110,7 +110,7 @@ class EpcisGoodsFinder {
                     for (ItemSet.Stretch some : unit.items()) {
                         opened.computeIfAbsent(
                                         some.ref(),
-                                        ref -> codeRevealService.open(
+                                        ref -> itemCodeAccessService.open(
                                                 self, CodePurpose.UNIT_CONTENTS, ref, some.count()))
                                 .ifPresent(codes -> IntStream.rangeClosed(
                                                 some.span().first(), some.span().last())

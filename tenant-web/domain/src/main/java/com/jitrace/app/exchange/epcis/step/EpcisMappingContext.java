@@ -6,7 +6,7 @@ import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.serial.AuthorisedProducers;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -32,17 +32,17 @@ record EpcisMappingContext(
         Set<String> outsideCustomers,
         BiPredicate<OrganisationId, String> mayShip,
         Predicate<String> isSilent) {
-    private static final Set<AuthorisedAct> ACTS_OF_MAKERS = Set.of(
-            AuthorisedAct.RELEASE,
-            AuthorisedAct.PACK,
-            AuthorisedAct.UNPACK,
-            AuthorisedAct.SHIP,
-            AuthorisedAct.CANCEL,
-            AuthorisedAct.DESTROY,
-            AuthorisedAct.CORRECT);
+    private static final Set<AuthorisableAct> ACTS_OF_MAKERS = Set.of(
+            AuthorisableAct.RELEASE,
+            AuthorisableAct.PACK,
+            AuthorisableAct.UNPACK,
+            AuthorisableAct.SHIP,
+            AuthorisableAct.CANCEL,
+            AuthorisableAct.DESTROY,
+            AuthorisableAct.CORRECT);
 
-    private static final Set<AuthorisedAct> ACTS_FOR_PARTNERS =
-            Set.of(AuthorisedAct.SHIP, AuthorisedAct.RECEIVE, AuthorisedAct.RETURN, AuthorisedAct.SELL);
+    private static final Set<AuthorisableAct> ACTS_FOR_PARTNERS =
+            Set.of(AuthorisableAct.SHIP, AuthorisableAct.RECEIVE, AuthorisableAct.RETURN, AuthorisableAct.SELL);
 
     long now() {
         return makers.now();
@@ -58,7 +58,7 @@ record EpcisMappingContext(
      *
      * @param item any of its goods, if one is known
      */
-    boolean isOfAnotherParty(EpcisEvent event, AuthorisedAct kind, Optional<IssuedItem> item) {
+    boolean isOfAnotherParty(EpcisEvent event, AuthorisableAct kind, Optional<IssuedItem> item) {
         return item.filter(one -> isForPartner(event, kind, one)).isEmpty()
                 && item.map(one -> Set.of(one.brand())).orElseGet(directory::brands).stream()
                         .anyMatch(brand -> directory.isOfAnotherParty(event, brand)
@@ -66,7 +66,7 @@ record EpcisMappingContext(
     }
 
     /** Whether the brand names as the source a partner that records nothing, and has the item or was sent it. */
-    boolean isForPartner(EpcisEvent event, AuthorisedAct kind, IssuedItem item) {
+    boolean isForPartner(EpcisEvent event, AuthorisableAct kind, IssuedItem item) {
         if (!item.brand().equals(self) || !ACTS_FOR_PARTNERS.contains(kind)) {
             return false;
         }

@@ -3,9 +3,9 @@ package com.jitrace.app.exchange.epcis.step;
 import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
+import com.jitrace.app.goods.adoption.SerialAdoptionPermit;
 import com.jitrace.app.goods.adoption.SerialAdoptionService;
 import com.jitrace.app.goods.adoption.SerialListOptions;
-import com.jitrace.app.goods.adoption.SerialPermit;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.movement.MovementRoles;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -13,7 +13,7 @@ import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.LinkedHashSet;
@@ -59,7 +59,7 @@ class EpcisSerialAdopter {
             if (!some.isEmpty()
                     && !context.isOfAnotherParty(
                             Objects.requireNonNull(events.get(place)).event(),
-                            AuthorisedAct.RELEASE,
+                            AuthorisableAct.RELEASE,
                             Optional.empty())) {
                 unknown.addAll(some);
             }
@@ -77,14 +77,14 @@ class EpcisSerialAdopter {
     }
 
     private Optional<EpcisEventFault> adoptProduct(String gtin, List<String> epcs, EpcisMappingContext context) {
-        SerialPermit permit = context.goods().serials.permits().get(gtin);
+        SerialAdoptionPermit permit = context.goods().serials.permits().get(gtin);
         if (permit == null) {
             return Optional.of(new EpcisEventFault(
                     0,
                     "epcis.code-not-issued",
                     epcs.getFirst()
                             + " is not adopted. Adopt it first, or permit serials by EPCIS under Codes, Own serials."));
-        } else if (!movementRoles.allow(AuthorisedAct.RELEASE)) {
+        } else if (!movementRoles.allow(AuthorisableAct.RELEASE)) {
             return Optional.of(
                     new EpcisEventFault(0, "epcis.not-allowed", "Your account may not record the step 'release'."));
         }

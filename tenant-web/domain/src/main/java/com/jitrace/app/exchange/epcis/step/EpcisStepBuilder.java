@@ -6,12 +6,12 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
-import com.jitrace.app.goods.movement.step.EventTime;
+import com.jitrace.app.goods.movement.step.MovementTimeLimits;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.text.DateTimeInput;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,8 +45,8 @@ final class EpcisStepBuilder {
     }
 
     /** @param other the parent, or what a correction takes back */
-    void add(AuthorisedAct kind, String other) {
-        if ((kind == AuthorisedAct.SHIP || kind == AuthorisedAct.PACK)
+    void add(AuthorisableAct kind, String other) {
+        if ((kind == AuthorisableAct.SHIP || kind == AuthorisableAct.PACK)
                 && items.stream().anyMatch(item -> !item.brand().equals(first.brand()))) {
             mapping.refuse("capture.one-brand", "Ship or pack the goods of each brand in an event of its own.");
             return;
@@ -58,9 +58,9 @@ final class EpcisStepBuilder {
             case RECEIVE -> plan(kind, named, "");
             case RETURN ->
                 plan(
-                        !context.isForPartner(event, AuthorisedAct.RECEIVE, first) && isSold()
-                                ? AuthorisedAct.RETURN
-                                : AuthorisedAct.RECEIVE,
+                        !context.isForPartner(event, AuthorisableAct.RECEIVE, first) && isSold()
+                                ? AuthorisableAct.RETURN
+                                : AuthorisableAct.RECEIVE,
                         named,
                         "");
             default -> plan(kind, named, other);
@@ -72,7 +72,7 @@ final class EpcisStepBuilder {
         return named.units().isEmpty()
                 && context.plan()
                         .lastStepOf(first)
-                        .map(step -> step.kind() == AuthorisedAct.SELL)
+                        .map(step -> step.kind() == AuthorisableAct.SELL)
                         .orElseGet(() -> {
                             ItemState state = context.states().apply(first);
                             return !state.status().equals(ItemState.RELEASED)
@@ -86,7 +86,7 @@ final class EpcisStepBuilder {
         Set<String> parties = context.directory().destination(event, first.brand());
         Optional<String> unlisted = GtinGlnDirectory.customer(event).filter(gln -> parties.isEmpty());
         if (unlisted.filter(context.outsideCustomers()::contains).isPresent()) {
-            plan(AuthorisedAct.SELL, named, "");
+            plan(AuthorisableAct.SELL, named, "");
         } else if (unlisted.isPresent()) {
             context.plan()
                     .hold(new EpcisHoldReason(
@@ -106,18 +106,19 @@ final class EpcisStepBuilder {
             mapping.refuse("partners.not-for-shipping", "The brand does not let you ship to this destination.");
         } else if (parent.isEmpty()
                 || context.goods().packed.contains(parent)
-                || isRepeated(step(AuthorisedAct.SHIP, named, parties.iterator().next()), named)) {
-            plan(AuthorisedAct.SHIP, named, parties.iterator().next());
-        } else if (plan(AuthorisedAct.PACK, named, parent)) {
+                || isRepeated(
+                        step(AuthorisableAct.SHIP, named, parties.iterator().next()), named)) {
+            plan(AuthorisableAct.SHIP, named, parties.iterator().next());
+        } else if (plan(AuthorisableAct.PACK, named, parent)) {
             plan(
-                    AuthorisedAct.SHIP,
+                    AuthorisableAct.SHIP,
                     new DocumentPackingTracker.Contents(Set.of(), Set.of(parent)),
                     parties.iterator().next());
         }
     }
 
     /** False if the step is left out. */
-    private boolean plan(AuthorisedAct kind, DocumentPackingTracker.Contents goods, String other) {
+    private boolean plan(AuthorisableAct kind, DocumentPackingTracker.Contents goods, String other) {
         EpcisEventStep step = step(kind, goods, other);
         if (isRepeated(step, goods)) {
             mapping.note(NoMovementReason.ALREADY_RECORDED);
@@ -144,7 +145,7 @@ final class EpcisStepBuilder {
         };
     }
 
-    private EpcisEventStep step(AuthorisedAct kind, DocumentPackingTracker.Contents goods, String other) {
+    private EpcisEventStep step(AuthorisableAct kind, DocumentPackingTracker.Contents goods, String other) {
         return new EpcisEventStep(
                 mapping.place(),
                 kind,
@@ -153,16 +154,16 @@ final class EpcisStepBuilder {
                 other,
                 context.place(event, items),
                 event.declaresError() ? context.now() : event.time(),
-                kind == AuthorisedAct.SHIP
+                kind == AuthorisableAct.SHIP
                         ? DespatchAdvice.ofOrders(
                                 numbers("po").toList(),
                                 numbers("desadv").findFirst().orElse(""))
                         : DespatchAdvice.NONE,
-                kind == AuthorisedAct.RELEASE
-                                || (kind == AuthorisedAct.CORRECT && other.startsWith(EpcisEventStep.TO_LOT))
+                kind == AuthorisableAct.RELEASE
+                                || (kind == AuthorisableAct.CORRECT && other.startsWith(EpcisEventStep.TO_LOT))
                         ? event.masterData("itemExpirationDate")
                         : "",
-                event.declaresError() || (kind == AuthorisedAct.PACK && mapping.isLenient())
+                event.declaresError() || (kind == AuthorisableAct.PACK && mapping.isLenient())
                         ? Map.of()
                         : event.packValues(),
                 mapping.isLenient(),
@@ -179,32 +180,32 @@ final class EpcisStepBuilder {
     }
 
     private Optional<EpcisEventFault> fault(EpcisEventStep step, DocumentPackingTracker.Contents goods) {
-        AuthorisedAct kind = step.kind();
+        AuthorisableAct kind = step.kind();
         long now = context.now();
         if (step.at() > now + AHEAD_MILLIS_MAX) {
             return because("epcis.time", "The eventTime is in the future. Check the clock and its zone.");
-        } else if (kind == AuthorisedAct.SELL
+        } else if (kind == AuthorisableAct.SELL
                 && !step.forPartner()
                 && mapping.rest().isEmpty()
                 && !event.word("bizStep").equals("shipping")
-                && !EventTime.isRecent(Math.min(step.at(), now), now)) {
+                && !MovementTimeLimits.isRecent(Math.min(step.at(), now), now)) {
             return because("capture.time-window", "A sale must be captured within 71 hours.");
-        } else if (kind == AuthorisedAct.SELL && step.where().isEmpty()) {
+        } else if (kind == AuthorisableAct.SELL && step.where().isEmpty()) {
             return because(
                     "epcis.place",
                     "A sale needs the GLN of one of your sites as its readPoint or bizLocation. Add it under Sites.");
-        } else if (kind == AuthorisedAct.RELEASE && !step.other().isEmpty() && !LotRepository.isLabel(step.other())) {
+        } else if (kind == AuthorisableAct.RELEASE && !step.other().isEmpty() && !LotRepository.isLabel(step.other())) {
             return Optional.of(step.fault(new MovementRefusal(step.other(), "capture.lot-form")));
         } else if (!step.expires().isEmpty()
                 && DateTimeInput.meanings(step.expires()).size() != 1) {
             return because("lots.day-bad", "Write the itemExpirationDate like 2031-12-31.");
-        } else if (kind == AuthorisedAct.PACK
+        } else if (kind == AuthorisableAct.PACK
                 && UnitLabelRepository.numberIn(step.other()).isEmpty()) {
             return Optional.of(step.fault(new MovementRefusal(step.other(), "capture.sscc-check")));
-        } else if (kind == AuthorisedAct.PACK && !units.canPack(goods, step.other())) {
+        } else if (kind == AuthorisableAct.PACK && !units.canPack(goods, step.other())) {
             return because(
                     "capture.packed", "An earlier event packs one of the children, or the parent is inside them.");
-        } else if (kind == AuthorisedAct.UNPACK && !units.canUnpack(goods, step.other())) {
+        } else if (kind == AuthorisableAct.UNPACK && !units.canUnpack(goods, step.other())) {
             return because("capture.not-inside", "Not all children are directly in this parent.");
         }
         return Optional.empty();

@@ -2,7 +2,7 @@ package com.jitrace.app.exchange.epcis.step;
 
 import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -123,8 +123,8 @@ public final class EpcisStepPlan {
     }
 
     private static boolean fillOneUnit(EpcisEventStep one, EpcisEventStep other) {
-        return one.kind() == AuthorisedAct.PACK
-                && other.kind() == AuthorisedAct.PACK
+        return one.kind() == AuthorisableAct.PACK
+                && other.kind() == AuthorisableAct.PACK
                 && one.other().equals(other.other());
     }
 }

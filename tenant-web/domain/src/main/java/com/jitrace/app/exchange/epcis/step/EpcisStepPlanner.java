@@ -7,7 +7,7 @@ import com.jitrace.app.exchange.epcis.store.CapturedEntryRepository;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -30,7 +30,7 @@ public class EpcisStepPlanner {
     private static final Duration CORRECTED_WITHIN = Duration.ofDays(7);
 
     private final UnitOfWork unitOfWork;
-    private final EpcisMappingContextFactory epcisMappingContextFactory;
+    private final EpcisCaptureLookupFactory epcisCaptureLookupFactory;
     private final EpcisStepRecorder epcisStepRecorder;
     private final EpcisSerialAdopter epcisSerialAdopter;
     private final EpcisWaypointRecorder epcisWaypointRecorder;
@@ -40,7 +40,7 @@ public class EpcisStepPlanner {
     @Inject
     EpcisStepPlanner(
             UnitOfWork unitOfWork,
-            EpcisMappingContextFactory epcisMappingContextFactory,
+            EpcisCaptureLookupFactory epcisCaptureLookupFactory,
             EpcisStepRecorder epcisStepRecorder,
             EpcisSerialAdopter epcisSerialAdopter,
             EpcisWaypointRecorder epcisWaypointRecorder,
@@ -48,7 +48,7 @@ public class EpcisStepPlanner {
             EpcisEventRepository epcisEventRepository) {
         this.epcisWaypointRecorder = epcisWaypointRecorder;
         this.unitOfWork = unitOfWork;
-        this.epcisMappingContextFactory = epcisMappingContextFactory;
+        this.epcisCaptureLookupFactory = epcisCaptureLookupFactory;
         this.epcisStepRecorder = epcisStepRecorder;
         this.epcisSerialAdopter = epcisSerialAdopter;
         this.capturedEntryRepository = capturedEntryRepository;
@@ -59,7 +59,8 @@ public class EpcisStepPlanner {
      * @param events by their place in the document
      * @param allOrNothing whether the rules are asked about all steps in advance
      */
-    public EpcisStepPlan plan(Map<Integer, ValidatedEpcisEvent> events, CaptureBacklog backlog, boolean allOrNothing) {
+    public EpcisStepPlan plan(
+            Map<Integer, ValidatedEpcisEvent> events, EarlierCaptureLeftovers backlog, boolean allOrNothing) {
         Set<String> declaredWrong = Stream.concat(
                         backlog.declaredWrong().stream(),
                         events.values().stream()
@@ -71,7 +72,7 @@ public class EpcisStepPlanner {
         events.forEach((place, event) -> outline.add(place, event.event(), !declaredWrong.contains(event.id())));
         EpcisStepPlan plan = new EpcisStepPlan(allOrNothing);
         EpcisMappingContext context =
-                epcisMappingContextFactory.open(unitOfWork.user().organisation(), plan, outline, unitOfWork.now());
+                epcisCaptureLookupFactory.open(unitOfWork.user().organisation(), plan, outline, unitOfWork.now());
         context.goods().unfilled.addAll(backlog.unfilledUnits());
         epcisSerialAdopter.adopt(events, outline, context);
         if (!plan.adoptedBatches().isEmpty()) {
@@ -147,23 +148,23 @@ public class EpcisStepPlanner {
     }
 
     /** @param key of the event that is declared wrong */
-    private void declare(EpcisEventMapping mapping, String key, CaptureBacklog backlog) {
+    private void declare(EpcisEventMapping mapping, String key, EarlierCaptureLeftovers backlog) {
         EpcisMappingContext context = mapping.context();
         Optional<String> alone =
                 unitOfWork.readDatabaseOf(context.self(), () -> capturedEntryRepository.soleSubmission(key));
         Optional<String> shared =
                 unitOfWork.readDatabaseOf(context.self(), () -> capturedEntryRepository.sharedSubmissions(key));
-        AuthorisedAct kind = EpcisActMapping.of(mapping.event()).orElse(AuthorisedAct.OBSERVE);
+        AuthorisableAct kind = EpcisActMapping.of(mapping.event()).orElse(AuthorisableAct.OBSERVE);
         if (alone.isEmpty() && shared.isEmpty() && backlog.rests().containsKey(key)) {
             mapping.note(NoMovementReason.DECLARED_WRONG);
         } else if (alone.isEmpty() && shared.isEmpty()) {
             mapping.warn(
                     "epcis.not-corrected",
                     "The declaration is only noted, because no recent record came from its event.");
-        } else if (kind == AuthorisedAct.PACK || kind == AuthorisedAct.UNPACK) {
-            mapping.mapAs(kind == AuthorisedAct.PACK ? AuthorisedAct.UNPACK : AuthorisedAct.PACK, "");
+        } else if (kind == AuthorisableAct.PACK || kind == AuthorisableAct.UNPACK) {
+            mapping.mapAs(kind == AuthorisableAct.PACK ? AuthorisableAct.UNPACK : AuthorisableAct.PACK, "");
         } else if (shared.isPresent()) {
-            mapping.mapAs(AuthorisedAct.CORRECT, EpcisEventStep.AMONG + shared.get());
+            mapping.mapAs(AuthorisableAct.CORRECT, EpcisEventStep.AMONG + shared.get());
         } else {
             correctWhole(mapping, alone.orElseThrow());
         }
@@ -173,12 +174,14 @@ public class EpcisStepPlanner {
     private static void correctWhole(EpcisEventMapping mapping, String submission) {
         EpcisMappingContext context = mapping.context();
         DocumentPackingTracker.Contents named = new EpcClassifier(
-                        context.goods(), AuthorisedAct.CORRECT, mapping.event().epcs(EpcisEvent.EPC_FIELDS))
+                        context.goods(),
+                        AuthorisableAct.CORRECT,
+                        mapping.event().epcs(EpcisEvent.EPC_FIELDS))
                 .named;
         context.plan()
                 .correct(new EpcisEventStep(
                         mapping.place(),
-                        AuthorisedAct.CORRECT,
+                        AuthorisableAct.CORRECT,
                         named.items().stream().map(item -> item.code().value()).toList(),
                         List.copyOf(named.units()),
                         submission,

@@ -11,16 +11,16 @@ import com.jitrace.app.goods.movement.command.CorrectGoodsCommand;
 import com.jitrace.app.goods.movement.command.CorrectRecordCommand;
 import com.jitrace.app.goods.movement.command.MovementCommand;
 import com.jitrace.app.goods.movement.command.NameLotCommand;
-import com.jitrace.app.goods.movement.step.EventTime;
 import com.jitrace.app.goods.movement.step.MovementStep;
+import com.jitrace.app.goods.movement.step.MovementTimeLimits;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.goods.selection.AccessCheckedCodeResolver;
 import com.jitrace.app.goods.selection.GoodsSelection;
-import com.jitrace.app.goods.selection.VisibleCodeReader;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.assembly.AssemblyService;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -59,7 +59,7 @@ public class EpcisStepRecorder {
     private final UnitOfWork unitOfWork;
     private final MovementService movementService;
     private final AssemblyService assemblyService;
-    private final VisibleCodeReader visibleCodeReader;
+    private final AccessCheckedCodeResolver accessCheckedCodeResolver;
     private final ReadModelQueries readModelQueries;
     private final EpcisStepQueries epcisStepQueries;
     private final MovementRoles movementRoles;
@@ -69,7 +69,7 @@ public class EpcisStepRecorder {
             UnitOfWork unitOfWork,
             MovementService movementService,
             AssemblyService assemblyService,
-            VisibleCodeReader visibleCodeReader,
+            AccessCheckedCodeResolver accessCheckedCodeResolver,
             ReadModelQueries readModelQueries,
             EpcisStepQueries epcisStepQueries,
             MovementRoles movementRoles) {
@@ -77,7 +77,7 @@ public class EpcisStepRecorder {
         this.unitOfWork = unitOfWork;
         this.movementService = movementService;
         this.assemblyService = assemblyService;
-        this.visibleCodeReader = visibleCodeReader;
+        this.accessCheckedCodeResolver = accessCheckedCodeResolver;
         this.epcisStepQueries = epcisStepQueries;
         this.movementRoles = movementRoles;
     }
@@ -117,7 +117,7 @@ public class EpcisStepRecorder {
                 ? new EpcisHoldReason(
                         step.fault(refusal),
                         EpcisHoldReason.Cause.EARLIER_EVENT,
-                        step.kind() == AuthorisedAct.PACK ? step.other() : "",
+                        step.kind() == AuthorisableAct.PACK ? step.other() : "",
                         List.of())
                 : new EpcisHoldReason(step.fault(refusal), otherwise(step));
     }
@@ -145,7 +145,7 @@ public class EpcisStepRecorder {
 
     /** Checks all steps of a document as one list; the holds by the place of their event. */
     Map<Integer, EpcisHoldReason> check(List<EpcisStepPlan.Planned> document) {
-        Map<AuthorisedAct, Boolean> acts = new EnumMap<>(AuthorisedAct.class);
+        Map<AuthorisableAct, Boolean> acts = new EnumMap<>(AuthorisableAct.class);
         Predicate<EpcisEventStep> isAllowed = step -> acts.computeIfAbsent(step.kind(), act -> isAllowed(step));
         List<EpcisEventStep> allowed = document.stream()
                 .sorted(Comparator.comparingInt(EpcisStepPlan.Planned::wave)
@@ -156,7 +156,7 @@ public class EpcisStepRecorder {
         return Stream.concat(
                         document.stream()
                                 .filter(one -> !isAllowed.test(one.step())
-                                        || (one.wave() == 0 && one.step().kind() == AuthorisedAct.ASSEMBLE))
+                                        || (one.wave() == 0 && one.step().kind() == AuthorisableAct.ASSEMBLE))
                                 .flatMap(one -> isAllowed.test(one.step())
                                         ? againstAssembly(one.step())
                                         : Stream.of(notAllowed(one.step()))),
@@ -261,12 +261,12 @@ public class EpcisStepRecorder {
         List<MovementStep> steps = new ArrayList<>();
         for (EpcisEventStep event : events) {
             Optional<Long> at = Optional.ofNullable(lastOfMinute.get(event.at() / JOINED_WITHIN_MILLIS))
-                    .filter(time -> EventTime.isRecent(time, now));
+                    .filter(time -> MovementTimeLimits.isRecent(time, now));
             List<IssuedItem> named = event.allCodes()
                     .flatMap(code -> Stream.ofNullable(items.get(code)))
                     .toList();
             // each product has a lot of its own under the event's number
-            Collection<List<IssuedItem>> parts = event.kind() == AuthorisedAct.RELEASE && !named.isEmpty()
+            Collection<List<IssuedItem>> parts = event.kind() == AuthorisableAct.RELEASE && !named.isEmpty()
                     ? named.stream()
                             .collect(Collectors.groupingBy(IssuedItem::productId))
                             .values()
@@ -283,7 +283,7 @@ public class EpcisStepRecorder {
     }
 
     private Map<Code, IssuedItem> items(List<EpcisEventStep> steps) {
-        return visibleCodeReader.locate(
+        return accessCheckedCodeResolver.locate(
                 unitOfWork.user().organisation(),
                 steps.stream().flatMap(EpcisEventStep::allCodes).toList());
     }

@@ -5,7 +5,7 @@ import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -56,7 +56,7 @@ final class LotCorrectionFinder {
 
     private boolean answer(EpcisEvent wrong, boolean inThisDocument) {
         Set<IssuedItem> items = items(wrong);
-        if (!EpcisActMapping.of(wrong).equals(Optional.of(AuthorisedAct.RELEASE))
+        if (!EpcisActMapping.of(wrong).equals(Optional.of(AuthorisableAct.RELEASE))
                 || items.isEmpty()
                 || (inThisDocument && !commissionings.keySet().containsAll(items))) {
             return false;
@@ -103,7 +103,7 @@ final class LotCorrectionFinder {
         } else if (changes) {
             Set<IssuedItem> items = items(mapping.event());
             new EpcisStepBuilder(mapping, new DocumentPackingTracker.Contents(items, Set.of()), items)
-                    .add(AuthorisedAct.CORRECT, EpcisEventStep.TO_LOT + lot(mapping.event()));
+                    .add(AuthorisableAct.CORRECT, EpcisEventStep.TO_LOT + lot(mapping.event()));
         } else {
             mapping.note(NoMovementReason.ALREADY_RECORDED);
         }

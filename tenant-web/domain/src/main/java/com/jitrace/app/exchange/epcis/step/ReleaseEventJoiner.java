@@ -4,7 +4,7 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.movement.ValidatedSteps;
 import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.selection.GoodsSelection;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,7 +32,7 @@ final class ReleaseEventJoiner {
     }
 
     private void add(MovementStep step) {
-        List<IssuedItem> released = step.act() == AuthorisedAct.RELEASE
+        List<IssuedItem> released = step.act() == AuthorisableAct.RELEASE
                         && step.goods() instanceof GoodsSelection.Found found
                         && found.units().isEmpty()
                 ? found.items()

@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.epcis.subscription;
 
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
-import com.jitrace.app.exchange.epcis.work.EpcisDueQueries;
+import com.jitrace.app.exchange.epcis.work.EpcisTaskDueTimeQueries;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
@@ -12,7 +12,7 @@ import org.hibernate.Session;
 
 /** Reads and writes the table {@code epcis_subscription} in the open database. */
 @Dependent
-class EpcisSubscriptionRepository implements EpcisDueQueries {
+class EpcisSubscriptionRepository implements EpcisTaskDueTimeQueries {
     private static final Sql HAS_WORK = Sql.of(
             "(NOT s.streams OR s.last_event < (SELECT last_event FROM epcis_counter) OR ?)",
             EpcisEventRepository.isBehindReadModel());

@@ -11,7 +11,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
-import com.jitrace.app.organisation.grantor.GrantorQueries;
+import com.jitrace.app.organisation.grantor.AccessGrantorValidityQueries;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -33,7 +33,7 @@ public class EpcisSubscriptionService {
     private final TeamService teamService;
     private final EpcisQueryService epcisQueryService;
     private final SubscriptionEndpoints endpoints;
-    private final GrantorQueries grantorQueries;
+    private final AccessGrantorValidityQueries accessGrantorValidityQueries;
     private final EpcisEventRepository epcisEventRepository;
     private final EpcisNamedQueryRepository epcisNamedQueryRepository;
     private final EpcisSubscriptionRepository epcisSubscriptionRepository;
@@ -44,7 +44,7 @@ public class EpcisSubscriptionService {
             TeamService teamService,
             EpcisQueryService epcisQueryService,
             SubscriptionEndpoints endpoints,
-            GrantorQueries grantorQueries,
+            AccessGrantorValidityQueries accessGrantorValidityQueries,
             EpcisEventRepository epcisEventRepository,
             EpcisNamedQueryRepository epcisNamedQueryRepository,
             EpcisSubscriptionRepository epcisSubscriptionRepository) {
@@ -54,7 +54,7 @@ public class EpcisSubscriptionService {
         this.teamService = teamService;
         this.epcisQueryService = epcisQueryService;
         this.endpoints = endpoints;
-        this.grantorQueries = grantorQueries;
+        this.accessGrantorValidityQueries = accessGrantorValidityQueries;
         this.epcisEventRepository = epcisEventRepository;
     }
 
@@ -68,21 +68,23 @@ public class EpcisSubscriptionService {
         boolean streams = request.getBoolean("stream", false);
         String token = request.getString("signatureToken", "");
         if (streams == schedule.isPresent() || token.length() > TOKEN_CHARACTERS_MAX) {
-            throw SubscriptionSchedule.wrong("Give either a schedule or stream: true, and a signatureToken of at most "
-                    + TOKEN_CHARACTERS_MAX + " characters.");
+            throw EpcisSubscriptionSchedule.wrong(
+                    "Give either a schedule or stream: true, and a signatureToken of at most " + TOKEN_CHARACTERS_MAX
+                            + " characters.");
         }
-        long due =
-                schedule.map(times -> new SubscriptionSchedule(times).next(now)).orElse(0L);
+        long due = schedule.map(times -> new EpcisSubscriptionSchedule(times).next(now))
+                .orElse(0L);
         String initial = request.getString("initialRecordTime", "");
         long from = initial.isEmpty() ? Long.MAX_VALUE : EpcisEventQuery.time(initial);
         String url = request.getString("dest", "");
         endpoints.check(url);
         epcisQueryService.requireCurrent();
-        AccessGrantor grantor = grantorQueries.required(who);
+        AccessGrantor grantor = accessGrantorValidityQueries.required(who);
         return unitOfWork.inTransaction(() -> {
             requireQuery(query);
             if (epcisSubscriptionRepository.count() >= SUBSCRIPTIONS_MAX) {
-                throw SubscriptionSchedule.wrong("You have " + SUBSCRIPTIONS_MAX + " subscriptions. Delete one first.");
+                throw EpcisSubscriptionSchedule.wrong(
+                        "You have " + SUBSCRIPTIONS_MAX + " subscriptions. Delete one first.");
             }
             SubscriptionEndpoints.Endpoint endpoint = endpoints.open(who.organisation(), grantor, query, url, token);
             JsonObjectBuilder described = JsonFactory.object()

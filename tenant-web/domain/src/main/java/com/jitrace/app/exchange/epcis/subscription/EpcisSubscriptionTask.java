@@ -67,7 +67,7 @@ class EpcisSubscriptionTask implements EpcisTask {
                         due.cursor() + "-" + found.cursor() + "-" + due.at() + "-" + now,
                         new EpcisDocumentWriter(EpcisSyntax.JSON, false, now).results(due.name(), due.id(), events));
         long next = found.complete() && due.definition().get("schedule") instanceof JsonObject schedule
-                ? new SubscriptionSchedule(schedule).next(now)
+                ? new EpcisSubscriptionSchedule(schedule).next(now)
                 : due.at();
         epcisSubscriptionRepository.setProgress(
                 due.id(), served ? found.cursor() : due.cursor(), served ? next : now + PAUSE.toMillis());

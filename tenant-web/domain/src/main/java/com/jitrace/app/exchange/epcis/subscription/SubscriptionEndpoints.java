@@ -49,7 +49,7 @@ class SubscriptionEndpoints {
 
     void check(String url) {
         guard.refusal(url).ifPresent(reason -> {
-            throw SubscriptionSchedule.wrong(
+            throw EpcisSubscriptionSchedule.wrong(
                     "dest: " + Texts.in(Language.ENGLISH).say(reason.textKey()));
         });
     }

@@ -13,10 +13,10 @@ import org.hibernate.Session;
 @Dependent
 class EpcisWorkQueries {
     private final Session session;
-    private final List<EpcisDueQueries> sources;
+    private final List<EpcisTaskDueTimeQueries> sources;
 
     @Inject
-    EpcisWorkQueries(Session session, @Any Instance<EpcisDueQueries> sources) {
+    EpcisWorkQueries(Session session, @Any Instance<EpcisTaskDueTimeQueries> sources) {
         this.session = session;
         this.sources = sources.stream().toList();
     }

@@ -8,8 +8,8 @@ import com.jitrace.app.exchange.route.IntegrationRouteRepository;
 import com.jitrace.app.exchange.route.RouteDocument;
 import com.jitrace.app.exchange.route.RouteDocumentResult;
 import com.jitrace.app.exchange.route.RouteReceiptService;
+import com.jitrace.app.exchange.route.transport.IntegrationRouteFolderOpener;
 import com.jitrace.app.exchange.route.transport.RouteFiles;
-import com.jitrace.app.exchange.route.transport.RouteFolderOpener;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -34,39 +34,39 @@ public class OutgoingFileSender {
     private final UnitOfWork unitOfWork;
     private final RouteTableExportQueries routeTableExportQueries;
     private final EpcisExportService epcisExportService;
-    private final RouteFolderOpener routeFolderOpener;
+    private final IntegrationRouteFolderOpener integrationRouteFolderOpener;
     private final RouteReceiptService routeReceiptService;
     private final IntegrationRouteRepository integrationRouteRepository;
-    private final RouteFileRepository routeFileRepository;
+    private final OutgoingRouteFileRepository outgoingRouteFileRepository;
 
     @Inject
     OutgoingFileSender(
             UnitOfWork unitOfWork,
             RouteTableExportQueries routeTableExportQueries,
             EpcisExportService epcisExportService,
-            RouteFolderOpener routeFolderOpener,
+            IntegrationRouteFolderOpener integrationRouteFolderOpener,
             RouteReceiptService routeReceiptService,
             IntegrationRouteRepository integrationRouteRepository,
-            RouteFileRepository routeFileRepository) {
+            OutgoingRouteFileRepository outgoingRouteFileRepository) {
         this.unitOfWork = unitOfWork;
         this.routeTableExportQueries = routeTableExportQueries;
         this.epcisExportService = epcisExportService;
-        this.routeFolderOpener = routeFolderOpener;
+        this.integrationRouteFolderOpener = integrationRouteFolderOpener;
         this.routeReceiptService = routeReceiptService;
         this.integrationRouteRepository = integrationRouteRepository;
-        this.routeFileRepository = routeFileRepository;
+        this.outgoingRouteFileRepository = outgoingRouteFileRepository;
     }
 
     /** Returns whether more may be waiting. It opens the place in any case, so that a wrong address shows before there is something to send. */
     public boolean sendNext(IntegrationRoute route, IntegrationRouteKind kind) {
-        Optional<OutgoingFile> left = unitOfWork.inTransaction(() -> routeFileRepository.undelivered(route));
+        Optional<OutgoingFile> left = unitOfWork.inTransaction(() -> outgoingRouteFileRepository.undelivered(route));
         ExportProgress progress = route.state().progress().isEmpty()
                 ? new ExportProgress(0, "")
                 : IntegrationRouteJson.read(route.state().progress(), ExportProgress.class);
         Optional<OutgoingFile.Next> next = left.isPresent() ? Optional.empty() : next(route, kind, progress.cursor());
         Optional<OutgoingFile> file =
                 next.map(one -> keep(route, one, progress.files())).or(() -> left);
-        routeFolderOpener.open(route, files -> write(files, file));
+        integrationRouteFolderOpener.open(route, files -> write(files, file));
         file.ifPresent(sent -> noteSent(route, sent));
         return next.map(OutgoingFile.Next::more).orElse(left.isPresent());
     }
@@ -98,7 +98,7 @@ public class OutgoingFileSender {
                     new OutgoingFile(name, next.file().count(), next.file().content());
             integrationRouteRepository.keepProgress(
                     route, IntegrationRouteJson.write(new ExportProgress(number, next.cursor())));
-            routeFileRepository.keep(file, route);
+            outgoingRouteFileRepository.keep(file, route);
             return file;
         });
     }
@@ -117,7 +117,7 @@ public class OutgoingFileSender {
         String id = route.receiptId(file.name());
         unitOfWork.inTransaction(() -> {
             integrationRouteRepository.lock(route.id());
-            routeFileRepository.forget(file, route);
+            outgoingRouteFileRepository.forget(file, route);
             return routeReceiptService.replace(
                     route,
                     new RouteDocument(id, file.name(), id, ""),

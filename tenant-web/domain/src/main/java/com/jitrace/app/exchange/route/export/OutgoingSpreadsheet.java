@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.route.export;
 
-import com.jitrace.app.table.CsvLine;
+import com.jitrace.app.table.CsvLineWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,10 +20,10 @@ record OutgoingSpreadsheet(String name, List<String> header, List<List<Object>> 
     }
 
     String csv() {
-        return CsvLine.of(header)
+        return CsvLineWriter.of(header)
                 + rows.stream()
-                        .map(row ->
-                                CsvLine.of(row.stream().map(Object::toString).toList()))
+                        .map(row -> CsvLineWriter.of(
+                                row.stream().map(Object::toString).toList()))
                         .collect(Collectors.joining());
     }
 

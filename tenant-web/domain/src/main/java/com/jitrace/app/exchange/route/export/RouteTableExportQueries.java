@@ -11,7 +11,7 @@ import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.EntryFeedQueries;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.WhereaboutsQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -65,7 +65,8 @@ public class RouteTableExportQueries {
                 .map(Long::valueOf)
                 .toList();
         Map<String, String> parties = goodsNameQueries.parties();
-        ItemEvent.Id last = new ItemEvent.Id(after.getFirst(), after.getLast().intValue());
+        ItemJourneyStep.Id last =
+                new ItemJourneyStep.Id(after.getFirst(), after.getLast().intValue());
         Collection<String> ownParties = goodsNameQueries.ownParties();
         List<BatchRow> rows = unitOfWork
                 .inTransaction(() -> entryFeedQueries.movementsAfter(

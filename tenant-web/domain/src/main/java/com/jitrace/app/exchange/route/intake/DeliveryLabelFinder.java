@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.route.intake;
 
 import com.jitrace.app.exchange.route.IntegrationRouteFault;
-import com.jitrace.app.exchange.route.goods.LabelLookup;
+import com.jitrace.app.exchange.route.goods.GoodsByCodeLookup;
 import com.jitrace.app.exchange.route.goods.ProductLookup;
 import com.jitrace.spi.connector.TradeDocument;
 import com.jitrace.spi.connector.TradeDocument.HandlingUnit;
@@ -26,18 +26,18 @@ class DeliveryLabelFinder {
     /** @param pieces how many items the labels must come to, or 0 */
     record Contents(List<String> labels, List<IntegrationRouteFault> leftOut, int pieces) {}
 
-    private final LabelLookup labels;
+    private final GoodsByCodeLookup goodsByCodeLookup;
     private final ProductLookup products;
 
     @Inject
-    DeliveryLabelFinder(LabelLookup labels, ProductLookup products) {
-        this.labels = labels;
+    DeliveryLabelFinder(GoodsByCodeLookup goodsByCodeLookup, ProductLookup products) {
+        this.goodsByCodeLookup = goodsByCodeLookup;
         this.products = products;
     }
 
     Contents of(TradeDocument.Delivery delivery) {
         Map<String, HandlingUnit> dispensable = dispensable(delivery.units());
-        Set<String> serials = labels.serialsAmong(delivery.goods());
+        Set<String> serials = goodsByCodeLookup.serialsAmong(delivery.goods());
         List<String> meant = new ArrayList<>();
         List<IntegrationRouteFault> leftOut = new ArrayList<>();
         int pieces = delivery.pieces();
@@ -56,7 +56,7 @@ class DeliveryLabelFinder {
                     leftOut.add(IntegrationRouteFault.of("routes.unit-without-codes")
                             .about(text));
                 }
-            } else if (LabelLookup.isMeant(text)
+            } else if (GoodsByCodeLookup.isMeant(text)
                     || serials.contains(text)
                     || !delivery.units().isEmpty()) {
                 meant.add(text);
@@ -72,8 +72,11 @@ class DeliveryLabelFinder {
         if (units.isEmpty()) {
             return Map.of();
         }
-        Set<String> known = labels.find(units.stream().map(HandlingUnit::number).toList()).found().stream()
-                .map(LabelLookup.FoundLabel::text)
+        Set<String> known = goodsByCodeLookup
+                .find(units.stream().map(HandlingUnit::number).toList())
+                .found()
+                .stream()
+                .map(GoodsByCodeLookup.FoundLabel::text)
                 .collect(Collectors.toSet());
         Map<String, Boolean> hasCodes = new HashMap<>();
         return units.stream()
@@ -88,7 +91,7 @@ class DeliveryLabelFinder {
     private static boolean isUnexplained(HandlingUnit unit) {
         return unit.inner().isEmpty()
                 && unit.products().isEmpty()
-                && LabelLookup.isMeant(unit.number())
+                && GoodsByCodeLookup.isMeant(unit.number())
                 && !unit.number().startsWith(PADDING);
     }
 }

@@ -17,8 +17,8 @@ public class RouteReceiptSettler {
     private final RouteReceiptService routeReceiptService;
     private final SubmissionResultReader submissionResultReader;
     private final EpcisIntake epcis;
-    private final DocumentIntake documents;
-    private final TableIntake tables;
+    private final ConnectorDocumentIntake connectorDocumentIntake;
+    private final RouteTableIntake routeTableIntake;
     private final IntegrationRouteRepository integrationRouteRepository;
 
     @Inject
@@ -27,21 +27,21 @@ public class RouteReceiptSettler {
             RouteReceiptService routeReceiptService,
             SubmissionResultReader submissionResultReader,
             EpcisIntake epcis,
-            DocumentIntake documents,
-            TableIntake tables,
+            ConnectorDocumentIntake connectorDocumentIntake,
+            RouteTableIntake routeTableIntake,
             IntegrationRouteRepository integrationRouteRepository) {
-        this.tables = tables;
+        this.routeTableIntake = routeTableIntake;
         this.unitOfWork = unitOfWork;
         this.routeReceiptService = routeReceiptService;
         this.submissionResultReader = submissionResultReader;
         this.epcis = epcis;
-        this.documents = documents;
+        this.connectorDocumentIntake = connectorDocumentIntake;
         this.integrationRouteRepository = integrationRouteRepository;
     }
 
     /** False if it found nothing to do; otherwise there may be more. */
     public boolean settle(IntegrationRoute route) {
-        boolean any = documents.retryQueued(route);
+        boolean any = connectorDocumentIntake.retryQueued(route);
         for (RouteReceipt receipt : routeReceiptService.unsettled(route)) {
             RouteDocumentResult outcome = next(route, receipt);
             if (outcome.state() != receipt.outcome().state()) {
@@ -69,7 +69,7 @@ public class RouteReceiptSettler {
             return epcis.runAgain(outcome.capture());
         }
         return receipt.document().isFile()
-                ? tables.runAgain(route, receipt.document().content())
+                ? routeTableIntake.runAgain(route, receipt.document().content())
                 : outcome;
     }
 

@@ -7,7 +7,7 @@ import com.jitrace.app.exchange.route.RouteDocument;
 import com.jitrace.app.exchange.route.RouteDocumentResult;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.exchange.route.RouteReceiptService;
-import com.jitrace.app.exchange.route.SkuProductContent;
+import com.jitrace.app.exchange.route.SkuBundleComponent;
 import com.jitrace.app.exchange.route.goods.ProductLookup;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Regions;
@@ -171,7 +171,7 @@ public class ShopOrderIntake {
         String listed = route.translate("products", line.sku());
         return listed.equals(line.sku())
                 ? Stream.of(product(line.sku(), line.quantity()))
-                : SkuProductContent.read(listed).stream()
+                : SkuBundleComponent.read(listed).stream()
                         .map(content -> product(content.gtin().value(), (long) content.items() * line.quantity()));
     }
 

@@ -3,13 +3,13 @@ package com.jitrace.app.exchange.route.order;
 import com.jitrace.app.exchange.route.DueRouteTask;
 import com.jitrace.app.exchange.route.IntegrationRouteFault;
 import com.jitrace.app.exchange.route.IntegrationRouteRepository;
-import com.jitrace.app.exchange.route.goods.LabelLookup;
+import com.jitrace.app.exchange.route.goods.GoodsByCodeLookup;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.ValidatedSteps;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.movement.step.MovementStep;
-import com.jitrace.app.goods.movement.step.StepAction;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
@@ -40,7 +40,7 @@ public class ShopOrderPackingService {
     }
 
     private final UnitOfWork unitOfWork;
-    private final LabelLookup labels;
+    private final GoodsByCodeLookup goodsByCodeLookup;
     private final MovementService movementService;
     private final BaseUrl site;
     private final DueRouteTask dueRouteTask;
@@ -50,14 +50,14 @@ public class ShopOrderPackingService {
     @Inject
     ShopOrderPackingService(
             UnitOfWork unitOfWork,
-            LabelLookup labels,
+            GoodsByCodeLookup goodsByCodeLookup,
             MovementService movementService,
             BaseUrl site,
             DueRouteTask dueRouteTask,
             IntegrationRouteRepository integrationRouteRepository,
             ShopOrderRepository shopOrderRepository) {
         this.unitOfWork = unitOfWork;
-        this.labels = labels;
+        this.goodsByCodeLookup = goodsByCodeLookup;
         this.movementService = movementService;
         this.site = site;
         this.dueRouteTask = dueRouteTask;
@@ -106,15 +106,16 @@ public class ShopOrderPackingService {
         if (where.isEmpty()) {
             return NotPacked.because("routes.form.region");
         }
-        LabelLookup.FoundLabels goods = labels.find(scanned.typed());
+        GoodsByCodeLookup.FoundLabels goods = goodsByCodeLookup.find(scanned.typed());
         List<IntegrationRouteFault> faults =
                 goods.faults().isEmpty() ? differences(order, goods.found()) : goods.faults();
         return faults.isEmpty() ? sell(order, goods, where.get()) : new NotPacked(faults);
     }
 
-    private static List<IntegrationRouteFault> differences(ShopOrder order, List<LabelLookup.FoundLabel> scanned) {
+    private static List<IntegrationRouteFault> differences(
+            ShopOrder order, List<GoodsByCodeLookup.FoundLabel> scanned) {
         List<IntegrationRouteFault> faults = new ArrayList<>();
-        for (LabelLookup.FoundLabel label : scanned) {
+        for (GoodsByCodeLookup.FoundLabel label : scanned) {
             if (order.products().stream().noneMatch(product -> isOf(label, product))) {
                 faults.add(
                         IntegrationRouteFault.of(label.named().units().isEmpty() ? "orders.not-ordered" : "orders.unit")
@@ -130,16 +131,16 @@ public class ShopOrderPackingService {
         return faults;
     }
 
-    private static boolean isOf(LabelLookup.FoundLabel label, ShopOrder.OrderedProduct product) {
+    private static boolean isOf(GoodsByCodeLookup.FoundLabel label, ShopOrder.OrderedProduct product) {
         return label.named().items().stream()
                 .anyMatch(item -> item.gtin().value().equals(product.gtin()));
     }
 
-    private Outcome sell(ShopOrder order, LabelLookup.FoundLabels goods, String region) {
+    private Outcome sell(ShopOrder order, GoodsByCodeLookup.FoundLabels goods, String region) {
         ValidatedSteps checked = movementService.check(goods.rows((row, label) ->
-                new MovementStep(row, new StepAction.Sell(), label.named(), PlaceInput.read(region, ""))));
+                new MovementStep(row, new MovementAction.Sell(), label.named(), PlaceInput.read(region, ""))));
         if (!checked.refusals().isEmpty()) {
-            return new NotPacked(labels.faults(goods, checked));
+            return new NotPacked(goodsByCodeLookup.faults(goods, checked));
         }
         List<String> links = goods.found().stream()
                 .flatMap(label -> label.named().items().stream())
@@ -151,7 +152,7 @@ public class ShopOrderPackingService {
                 return NotPacked.because("orders.not-open");
             }
             return switch (write.get()) {
-                case RecordingResult.NotRecorded not -> new NotPacked(LabelLookup.faults(not));
+                case RecordingResult.NotRecorded not -> new NotPacked(GoodsByCodeLookup.faults(not));
                 case RecordingResult.Waiting sale -> {
                     open.get().pack(region, links, sale.outboxIds());
                     dueRouteTask.wake(order.routeId());

@@ -3,7 +3,7 @@ package com.jitrace.app.exchange.route.run;
 import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.IntegrationRouteJson;
 import com.jitrace.app.exchange.route.IntegrationRouteRepository;
-import com.jitrace.app.exchange.route.intake.DocumentIntake;
+import com.jitrace.app.exchange.route.intake.ConnectorDocumentIntake;
 import com.jitrace.app.exchange.route.transport.RouteHttpClient;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.spi.connector.PollConnector;
@@ -15,18 +15,18 @@ import jakarta.inject.Inject;
 class DocumentPoller {
     private final UnitOfWork unitOfWork;
     private final RouteHttpClient routeHttpClient;
-    private final DocumentIntake documents;
+    private final ConnectorDocumentIntake connectorDocumentIntake;
     private final IntegrationRouteRepository integrationRouteRepository;
 
     @Inject
     DocumentPoller(
             UnitOfWork unitOfWork,
             RouteHttpClient routeHttpClient,
-            DocumentIntake documents,
+            ConnectorDocumentIntake connectorDocumentIntake,
             IntegrationRouteRepository integrationRouteRepository) {
         this.unitOfWork = unitOfWork;
         this.routeHttpClient = routeHttpClient;
-        this.documents = documents;
+        this.connectorDocumentIntake = connectorDocumentIntake;
         this.integrationRouteRepository = integrationRouteRepository;
     }
 
@@ -35,7 +35,7 @@ class DocumentPoller {
         RoutePollCursor progress = RoutePollCursor.of(route);
         long askedAt = unitOfWork.now();
         PollConnector.PollPage page = routeHttpClient.converse(route, PollConnector.class, progress::nextPage);
-        page.documents().forEach(document -> documents.take(route, document, ""));
+        page.documents().forEach(document -> connectorDocumentIntake.take(route, document, ""));
         RoutePollCursor next = progress.after(page, askedAt);
         return unitOfWork.inTransaction(() -> {
             integrationRouteRepository.keepProgress(route, IntegrationRouteJson.write(next));

@@ -6,11 +6,11 @@ import com.jitrace.app.exchange.route.IntegrationRouteKind;
 import com.jitrace.app.exchange.route.IntegrationRouteRepository;
 import com.jitrace.app.exchange.route.RouteRetrySchedule;
 import com.jitrace.app.exchange.route.RouteTransportKind;
-import com.jitrace.app.exchange.route.intake.FileIntake;
+import com.jitrace.app.exchange.route.intake.RouteFileIntake;
+import com.jitrace.app.exchange.route.transport.IntegrationRouteFolderOpener;
 import com.jitrace.app.exchange.route.transport.RouteFiles;
 import com.jitrace.app.exchange.route.transport.RouteFiles.ListedFile;
 import com.jitrace.app.exchange.route.transport.RouteFiles.Tray;
-import com.jitrace.app.exchange.route.transport.RouteFolderOpener;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.app.limit.ReadMemoryBudget;
@@ -62,25 +62,25 @@ class IncomingFileCollector {
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private final UnitOfWork unitOfWork;
-    private final RouteFolderOpener routeFolderOpener;
-    private final FileIntake intake;
+    private final IntegrationRouteFolderOpener integrationRouteFolderOpener;
+    private final RouteFileIntake routeFileIntake;
     private final IntegrationRouteRepository integrationRouteRepository;
 
     @Inject
     IncomingFileCollector(
             UnitOfWork unitOfWork,
-            RouteFolderOpener routeFolderOpener,
-            FileIntake intake,
+            IntegrationRouteFolderOpener integrationRouteFolderOpener,
+            RouteFileIntake routeFileIntake,
             IntegrationRouteRepository integrationRouteRepository) {
         this.unitOfWork = unitOfWork;
-        this.routeFolderOpener = routeFolderOpener;
-        this.intake = intake;
+        this.integrationRouteFolderOpener = integrationRouteFolderOpener;
+        this.routeFileIntake = routeFileIntake;
         this.integrationRouteRepository = integrationRouteRepository;
     }
 
     /** Returns whether files are left for a later run. */
     boolean collect(IntegrationRoute route, IntegrationRouteKind kind) {
-        return routeFolderOpener.open(route, files -> {
+        return integrationRouteFolderOpener.open(route, files -> {
             int open = 0;
             for (ListedFile file :
                     files.list(Tray.WORK).stream().limit(IN_WORK_MAX).toList()) {
@@ -158,9 +158,9 @@ class IncomingFileCollector {
     private boolean answer(IntegrationRoute route, IntegrationRouteKind kind, RouteFiles files, String stamped)
             throws IOException {
         String name = STAMP.matcher(stamped).replaceFirst("");
-        byte[] content = files.read(Tray.WORK, stamped, FileIntake.bytesMax(kind) + 1);
+        byte[] content = files.read(Tray.WORK, stamped, RouteFileIntake.bytesMax(kind) + 1);
         IncomingFileReceipt receipt = new IncomingFileReceipt(
-                name, Hash.over(content).hex(), intake.take(route, kind, name, stamped, content));
+                name, Hash.over(content).hex(), routeFileIntake.take(route, kind, name, stamped, content));
         if (receipt.isOpen()) {
             return false;
         }

@@ -4,7 +4,7 @@ import com.jitrace.app.exchange.route.IntegrationRouteFault;
 import com.jitrace.app.exchange.route.RouteDocumentResult;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.json.JsonFactory;
-import com.jitrace.app.table.CsvLine;
+import com.jitrace.app.table.CsvLineWriter;
 import jakarta.json.JsonArrayBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -43,10 +43,10 @@ record IncomingFileReceipt(String name, String sha256, List<RouteReceipt> docume
 
     byte[] faults() {
         StringBuilder csv = new StringBuilder(
-                CsvLine.of(List.of("document", "line", "column", "value", "code", "problem", "suggestion")));
+                CsvLineWriter.of(List.of("document", "line", "column", "value", "code", "problem", "suggestion")));
         for (RouteReceipt receipt : documents) {
             for (IntegrationRouteFault fault : receipt.outcome().faults()) {
-                csv.append(CsvLine.of(List.of(
+                csv.append(CsvLineWriter.of(List.of(
                         receipt.document().name(),
                         fault.line() == 0 ? "" : String.valueOf(fault.line()),
                         fault.column(),

@@ -6,7 +6,7 @@ import com.jitrace.app.exchange.route.IntegrationRouteException;
 import com.jitrace.app.exchange.route.IntegrationRouteFault;
 import com.jitrace.app.exchange.route.IntegrationRouteKind;
 import com.jitrace.app.exchange.route.RouteReceipt;
-import com.jitrace.app.exchange.route.intake.FileIntake;
+import com.jitrace.app.exchange.route.intake.RouteFileIntake;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -31,7 +31,7 @@ public class IncomingHookService {
     private final UnitOfWork unitOfWork;
     private final HookAuthenticator hookAuthenticator;
     private final RouteKeyContext routeKeyContext;
-    private final FileIntake intake;
+    private final RouteFileIntake routeFileIntake;
     private final DueRouteTask dueRouteTask;
 
     @Inject
@@ -39,12 +39,12 @@ public class IncomingHookService {
             UnitOfWork unitOfWork,
             HookAuthenticator hookAuthenticator,
             RouteKeyContext routeKeyContext,
-            FileIntake intake,
+            RouteFileIntake routeFileIntake,
             DueRouteTask dueRouteTask) {
         this.unitOfWork = unitOfWork;
         this.hookAuthenticator = hookAuthenticator;
         this.routeKeyContext = routeKeyContext;
-        this.intake = intake;
+        this.routeFileIntake = routeFileIntake;
         this.dueRouteTask = dueRouteTask;
     }
 
@@ -65,7 +65,8 @@ public class IncomingHookService {
         Outcome outcome = tryNow(organisation, route, headers, body);
         // a shop that is refused for some hours gives up the message, and may end its subscription
         return outcome instanceof NotNow && hookAuthenticator.signsItself(route)
-                ? intake.queueSigned(organisation, route, headers, body)
+                ? routeFileIntake
+                        .queueSigned(organisation, route, headers, body)
                         .<Outcome>map(Taken::new)
                         .orElse(outcome)
                 : outcome;
@@ -85,8 +86,8 @@ public class IncomingHookService {
     private Taken take(IntegrationRoute route, IntegrationRouteKind kind, Map<String, String> headers, byte[] body) {
         String name = "POST " + Instant.ofEpochMilli(unitOfWork.now());
         List<RouteReceipt> receipts = hookAuthenticator.signsItself(route)
-                ? intake.takeSigned(route, name, headers, body)
-                : intake.take(route, kind, name, unitOfWork.newId(), body);
+                ? routeFileIntake.takeSigned(route, name, headers, body)
+                : routeFileIntake.take(route, kind, name, unitOfWork.newId(), body);
         if (receipts.stream().anyMatch(receipt -> receipt.outcome().isOpen())) {
             unitOfWork.inTransaction(() -> {
                 dueRouteTask.wake(route.id());

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.label.logistic;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.pdf.PdfDocument;
 import com.jitrace.app.pdf.PdfMetadata;
-import com.jitrace.app.table.CsvLine;
+import com.jitrace.app.table.CsvLineWriter;
 import com.jitrace.app.text.MinuteFormat;
 import com.jitrace.app.text.Texts;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +36,7 @@ public record PackingListFile(
                                                 LotDates.text(one.lot().expires()),
                                                 LotDates.text(one.lot().bestBefore()),
                                                 String.valueOf(one.count())))))
-                .map(CsvLine::of)
+                .map(CsvLineWriter::of)
                 .collect(Collectors.joining("", "\ufeff", ""))
                 .getBytes(StandardCharsets.UTF_8);
     }

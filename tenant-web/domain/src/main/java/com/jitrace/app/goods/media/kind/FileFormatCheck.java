@@ -13,14 +13,14 @@ public sealed interface FileFormatCheck {
      *
      * @param kind the probable kind, when it is known
      */
-    record Faulty(FileFault fault, Optional<MediaKind> kind) implements FileFormatCheck {}
+    record Faulty(MediaRefusalReason fault, Optional<MediaKind> kind) implements FileFormatCheck {}
 
     /** Checks the file; throws only when it cannot be read from the disk. */
     static FileFormatCheck of(Path path) {
         try (FileBytes file = FileBytes.of(path)) {
             Optional<MediaKind> kind = kind(file);
-            Optional<FileFault> fault =
-                    kind.map(known -> fault(known, file)).orElseGet(() -> Optional.of(FileFault.UNKNOWN));
+            Optional<MediaRefusalReason> fault =
+                    kind.map(known -> fault(known, file)).orElseGet(() -> Optional.of(MediaRefusalReason.UNKNOWN));
             return fault.<FileFormatCheck>map(wrong -> new Faulty(wrong, kind))
                     .orElseGet(() -> new Whole(kind.orElseThrow()));
         }
@@ -35,15 +35,15 @@ public sealed interface FileFormatCheck {
         return WebmValidator.begins(file) ? Optional.of(MediaKind.WEBM) : Optional.empty();
     }
 
-    private static Optional<FileFault> fault(MediaKind kind, FileBytes file) {
+    private static Optional<MediaRefusalReason> fault(MediaKind kind, FileBytes file) {
         if (file.length() > kind.bytesMax()) {
-            return Optional.of(FileFault.TOO_LARGE);
+            return Optional.of(MediaRefusalReason.TOO_LARGE);
         }
         return switch (kind) {
             case PDF -> new PdfValidator(file).fault();
             case MP4 -> new Mp4Validator(file).fault();
             case WEBM -> new WebmValidator(file).fault();
-            case JPEG -> Optional.of(FileFault.UNKNOWN);
+            case JPEG -> Optional.of(MediaRefusalReason.UNKNOWN);
         };
     }
 }

@@ -38,7 +38,7 @@ final class Mp4Validator {
     private boolean movie;
     private boolean data;
     private boolean video;
-    private Optional<FileFault> fault = Optional.empty();
+    private Optional<MediaRefusalReason> fault = Optional.empty();
 
     /** A box; {@code end} is the place after its last byte. */
     private record Box(String type, long start, long content, long end) {}
@@ -61,7 +61,7 @@ final class Mp4Validator {
         return false;
     }
 
-    Optional<FileFault> fault() {
+    Optional<MediaRefusalReason> fault() {
         for (long place = 0; place < file.length() && fault.isEmpty(); ) {
             Box box = box(place, file.length());
             // cameras add boxes of their own; an appended file does not begin with a size that fits and a name
@@ -69,9 +69,10 @@ final class Mp4Validator {
                     && box.end() <= file.length()
                     && box.type().chars().allMatch(c -> c >= ' ' && c <= '~');
             if (!TOP.contains(box.type()) && !whole) {
-                return Optional.of(file.length() - place < HEAD_BYTES ? FileFault.CUT_OFF : FileFault.TRAILING);
+                return Optional.of(
+                        file.length() - place < HEAD_BYTES ? MediaRefusalReason.CUT_OFF : MediaRefusalReason.TRAILING);
             } else if (box.end() > file.length()) {
-                return Optional.of(FileFault.CUT_OFF);
+                return Optional.of(MediaRefusalReason.CUT_OFF);
             }
             top(box);
             place = box.end();
@@ -79,9 +80,9 @@ final class Mp4Validator {
         if (fault.isPresent()) {
             return fault;
         } else if (!movie || !data) {
-            return Optional.of(FileFault.CUT_OFF);
+            return Optional.of(MediaRefusalReason.CUT_OFF);
         }
-        return video ? Optional.empty() : Optional.of(FileFault.UNKNOWN);
+        return video ? Optional.empty() : Optional.of(MediaRefusalReason.UNKNOWN);
     }
 
     private void top(Box box) {
@@ -89,7 +90,7 @@ final class Mp4Validator {
         data |= box.type().equals("mdat");
         // a size of 0 means "to the end of the file", with which an incomplete file cannot be recognised
         if (box.end() <= box.start()) {
-            fault = Optional.of(FileFault.DAMAGED);
+            fault = Optional.of(MediaRefusalReason.DAMAGED);
         } else if (box.type().equals("moov")
                 || box.type().equals("udta")
                 || WITH_KEYS.contains(box.type())
@@ -118,7 +119,7 @@ final class Mp4Validator {
             chunks(holder, holder.type().equals("stco") ? 4 : 8);
         } else if (PLACES.contains(holder.type())
                 || (holder.type().equals("stsd") && PLACE_TRACKS.contains(file.word(holder.content() + 12, 4)))) {
-            fault = Optional.of(FileFault.PLACE);
+            fault = Optional.of(MediaRefusalReason.PLACE);
         } else if (HOLDERS.contains(holder.type())) {
             children(holder, depth);
         }
@@ -133,7 +134,7 @@ final class Mp4Validator {
             }
             boolean sound = box.end() > place && box.end() <= holder.end();
             if (!sound || depth >= DEPTH_MAX || ++boxes > BOXES_MAX) {
-                fault = Optional.of(FileFault.DAMAGED);
+                fault = Optional.of(MediaRefusalReason.DAMAGED);
                 return;
             }
             inside(box, depth + 1);
@@ -146,13 +147,13 @@ final class Mp4Validator {
         long count = file.number(table.content() + 4, 4);
         long first = table.content() + HEAD_BYTES;
         if (count < 0 || first + count * width > table.end()) {
-            fault = Optional.of(FileFault.DAMAGED);
+            fault = Optional.of(MediaRefusalReason.DAMAGED);
             return;
         }
         LongPredicate outside = at -> at < 0 || at >= file.length();
         for (long i = 0; i < count; i++) {
             if (outside.test(file.number(first + i * width, width))) {
-                fault = Optional.of(FileFault.CUT_OFF);
+                fault = Optional.of(MediaRefusalReason.CUT_OFF);
                 return;
             }
         }
@@ -164,7 +165,7 @@ final class Mp4Validator {
                 if (file.at(place) == key.charAt(0)
                         && file.at(place + 1) == key.charAt(1)
                         && file.word(place, key.length()).equals(key)) {
-                    fault = Optional.of(FileFault.PLACE);
+                    fault = Optional.of(MediaRefusalReason.PLACE);
                     return;
                 }
             }

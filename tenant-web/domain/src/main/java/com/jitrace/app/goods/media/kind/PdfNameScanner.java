@@ -6,22 +6,22 @@ import java.util.Optional;
 /** Reads a PDF byte by byte, finds its names (ISO 32000-2 §7.3.5, with their #-escapes), and remembers the first forbidden one. */
 final class PdfNameScanner {
     /** Names of features that a printable document does not need. They are long enough not to occur by chance in the bytes of a picture. */
-    private static final Map<String, FileFault> NOT_TAKEN = Map.of(
-            "JavaScript", FileFault.ACTIVE,
-            "Launch", FileFault.ACTIVE,
-            "SubmitForm", FileFault.ACTIVE,
-            "ImportData", FileFault.ACTIVE,
-            "RichMedia", FileFault.ACTIVE,
-            "EmbeddedFile", FileFault.ACTIVE,
-            "EmbeddedFiles", FileFault.ACTIVE,
-            "Encrypt", FileFault.LOCKED);
+    private static final Map<String, MediaRefusalReason> NOT_TAKEN = Map.of(
+            "JavaScript", MediaRefusalReason.ACTIVE,
+            "Launch", MediaRefusalReason.ACTIVE,
+            "SubmitForm", MediaRefusalReason.ACTIVE,
+            "ImportData", MediaRefusalReason.ACTIVE,
+            "RichMedia", MediaRefusalReason.ACTIVE,
+            "EmbeddedFile", MediaRefusalReason.ACTIVE,
+            "EmbeddedFiles", MediaRefusalReason.ACTIVE,
+            "Encrypt", MediaRefusalReason.LOCKED);
 
     private static final int NAME_CHARACTERS_MAX = 64;
 
     private final StringBuilder name = new StringBuilder();
     private boolean inName;
     private boolean objectStream;
-    private Optional<FileFault> fault = Optional.empty();
+    private Optional<MediaRefusalReason> fault = Optional.empty();
 
     static boolean isWhite(int one) {
         return one == 0 || one == '\t' || one == '\n' || one == '\f' || one == '\r' || one == ' ';
@@ -41,7 +41,7 @@ final class PdfNameScanner {
     }
 
     private void note(String found) {
-        FileFault why = NOT_TAKEN.get(found);
+        MediaRefusalReason why = NOT_TAKEN.get(found);
         if (why != null && fault.isEmpty()) {
             fault = Optional.of(why);
         }
@@ -79,7 +79,7 @@ final class PdfNameScanner {
         objectStream = false;
     }
 
-    Optional<FileFault> fault() {
+    Optional<MediaRefusalReason> fault() {
         return fault;
     }
 }

@@ -33,13 +33,13 @@ final class PdfValidator {
                 && file.at(HEADER.length() + 1) == '.';
     }
 
-    Optional<FileFault> fault() {
+    Optional<MediaRefusalReason> fault() {
         long end = white(file.length() - 1);
         if (!word(end, END).equals(END) || file.length() - end > WHITE_BYTES_MAX) {
-            return Optional.of(hasEnded() ? FileFault.TRAILING : FileFault.CUT_OFF);
+            return Optional.of(hasEnded() ? MediaRefusalReason.TRAILING : MediaRefusalReason.CUT_OFF);
         } else if (!isTableWhereItSays(end - END.length())) {
             // a linearized document also has a marker near its beginning, without a cross-reference table before it
-            return Optional.of(FileFault.CUT_OFF);
+            return Optional.of(MediaRefusalReason.CUT_OFF);
         }
         return read();
     }
@@ -91,14 +91,14 @@ final class PdfValidator {
     }
 
     /** Reads the whole file; object streams are read where they occur. */
-    private Optional<FileFault> read() {
-        Optional<FileFault> unreadable = Optional.empty();
+    private Optional<MediaRefusalReason> read() {
+        Optional<MediaRefusalReason> unreadable = Optional.empty();
         for (long place = 0; place < file.length() && names.fault().isEmpty(); place++) {
             int one = file.at(place);
             names.read(one);
             if (one == 'm' && names.isObjectStream() && isDataBehind(place)) {
-                Optional<FileFault> fault = inflate(dataAfter(place));
-                if (fault.isPresent() && fault.get() != FileFault.DAMAGED) {
+                Optional<MediaRefusalReason> fault = inflate(dataAfter(place));
+                if (fault.isPresent() && fault.get() != MediaRefusalReason.DAMAGED) {
                     return fault;
                 }
                 unreadable = fault.isPresent() ? fault : unreadable;
@@ -121,7 +121,7 @@ final class PdfValidator {
         return file.at(place + 1) == '\r' && file.at(place + 2) == '\n' ? place + 3 : place + 2;
     }
 
-    private Optional<FileFault> inflate(long from) {
+    private Optional<MediaRefusalReason> inflate(long from) {
         Inflater inflater = new Inflater();
         byte[] in = new byte[CHUNK_BYTES];
         byte[] out = new byte[CHUNK_BYTES];
@@ -135,7 +135,7 @@ final class PdfValidator {
                 }
                 inflated += count;
                 if (inflated > INFLATED_BYTES_MAX || inflater.needsDictionary()) {
-                    return Optional.of(FileFault.DAMAGED);
+                    return Optional.of(MediaRefusalReason.DAMAGED);
                 }
                 if (count == 0 && inflater.needsInput()) {
                     int given = 0;
@@ -143,7 +143,7 @@ final class PdfValidator {
                         in[given++] = (byte) file.at(place++);
                     }
                     if (given == 0) {
-                        return Optional.of(FileFault.DAMAGED);
+                        return Optional.of(MediaRefusalReason.DAMAGED);
                     }
                     inflater.setInput(in, 0, given);
                 }
@@ -151,7 +151,7 @@ final class PdfValidator {
             inside.read(' ');
             return inside.fault();
         } catch (DataFormatException otherwisePacked) {
-            return Optional.of(FileFault.DAMAGED);
+            return Optional.of(MediaRefusalReason.DAMAGED);
         } finally {
             inflater.end();
         }

@@ -68,29 +68,31 @@ final class WebmValidator {
         return false;
     }
 
-    Optional<FileFault> fault() {
+    Optional<MediaRefusalReason> fault() {
         long begin = element(0).end();
         Element segment = element(begin);
         if (segment.id() != SEGMENT) {
             return Optional.of(
-                    begin + ID_BYTES_MAX + SIZE_BYTES_MAX > file.length() ? FileFault.CUT_OFF : FileFault.DAMAGED);
+                    begin + ID_BYTES_MAX + SIZE_BYTES_MAX > file.length()
+                            ? MediaRefusalReason.CUT_OFF
+                            : MediaRefusalReason.DAMAGED);
         } else if (segment.end() > file.length()) {
-            return Optional.of(FileFault.CUT_OFF);
+            return Optional.of(MediaRefusalReason.CUT_OFF);
         } else if (!segment.isOpen() && segment.end() < file.length()) {
-            return Optional.of(FileFault.TRAILING);
+            return Optional.of(MediaRefusalReason.TRAILING);
         }
         return inSegment(segment.content());
     }
 
-    private Optional<FileFault> inSegment(long from) {
+    private Optional<MediaRefusalReason> inSegment(long from) {
         for (long place = from; place < file.length(); ) {
             Element one = element(place);
-            Optional<FileFault> fault = wrong(one, place);
+            Optional<MediaRefusalReason> fault = wrong(one, place);
             if (fault.isPresent()) {
                 return fault;
             }
             if (one.isOpen() && one.id() != CLUSTER) {
-                return Optional.of(FileFault.DAMAGED);
+                return Optional.of(MediaRefusalReason.DAMAGED);
             }
             cluster |= one.id() == CLUSTER;
             if (one.id() == TRACKS) {
@@ -99,18 +101,18 @@ final class WebmValidator {
             place = one.isOpen() ? endOfOpenCluster(one.content()) : one.end();
         }
         if (!cluster) {
-            return Optional.of(FileFault.CUT_OFF);
+            return Optional.of(MediaRefusalReason.CUT_OFF);
         }
-        return video ? Optional.empty() : Optional.of(FileFault.UNKNOWN);
+        return video ? Optional.empty() : Optional.of(MediaRefusalReason.UNKNOWN);
     }
 
-    private Optional<FileFault> wrong(Element one, long place) {
+    private Optional<MediaRefusalReason> wrong(Element one, long place) {
         boolean known = IN_SEGMENT.contains(one.id()) || IN_CLUSTER.contains(one.id());
         boolean beyond = known && one.end() > file.length();
         if (beyond || one.id() == 0 && file.length() - place < ID_BYTES_MAX + SIZE_BYTES_MAX) {
-            return Optional.of(FileFault.CUT_OFF);
+            return Optional.of(MediaRefusalReason.CUT_OFF);
         }
-        return IN_SEGMENT.contains(one.id()) ? Optional.empty() : Optional.of(FileFault.TRAILING);
+        return IN_SEGMENT.contains(one.id()) ? Optional.empty() : Optional.of(MediaRefusalReason.TRAILING);
     }
 
     /** The place of the first element that cannot be in a cluster, or that is cut off; {@link #inSegment} then checks it. */

@@ -15,6 +15,6 @@ public sealed interface MovementCommand
                 CorrectGoodsCommand,
                 CorrectRecordCommand,
                 SiteTransferCommand,
-                PartnerStepCommand,
+                MovementOnBehalfCommand,
                 NameLotCommand,
                 RecordStepCommand {}

@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -37,8 +37,8 @@ class AddresseeRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
-        return procedure == Movement.Procedure.PLAIN && act == AuthorisedAct.SHIP;
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisableAct act) {
+        return procedure == Movement.Procedure.PLAIN && act == AuthorisableAct.SHIP;
     }
 
     @Override
@@ -66,7 +66,7 @@ class AddresseeRule implements MovementRule {
         return given.isEmpty()
                 || given.stream()
                         .anyMatch(auth -> auth.lasts(clock.millis())
-                                && (auth.acts().contains(AuthorisedAct.RECEIVE.written())
-                                        || auth.acts().contains(AuthorisedAct.AUTHORISE.written())));
+                                && (auth.acts().contains(AuthorisableAct.RECEIVE.written())
+                                        || auth.acts().contains(AuthorisableAct.AUTHORISE.written())));
     }
 }

@@ -3,16 +3,16 @@ package com.jitrace.app.goods.movement.rule;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
-import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
-import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -39,8 +39,8 @@ class ExpiryRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
-        return act == AuthorisedAct.SELL;
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisableAct act) {
+        return act == AuthorisableAct.SELL;
     }
 
     @Override
@@ -52,26 +52,27 @@ class ExpiryRule implements MovementRule {
                 .flatMap(share -> Stream.concat(
                         databases.readOnly(share.party().tenant(), () -> expired(share, day)).stream(),
                         releasedExpired(movement, share, day)))
-                .map(BlockedGoods::refusal)
+                .map(MovementObstacle::refusal)
                 .toList();
     }
 
     /** The items that an earlier step of the same list releases with an expired lot. */
-    private static Stream<BlockedGoods> releasedExpired(Movement movement, SelectionBrandShare share, LocalDate day) {
+    private static Stream<MovementObstacle> releasedExpired(
+            Movement movement, SelectionBrandShare share, LocalDate day) {
         return movement.input().earlier().of(share.items()).stream()
                 .flatMap(part -> part
                         .value()
                         .release()
                         .flatMap(release -> release.days().expires())
                         .filter(day::isAfter)
-                        .map(expiry -> BlockedGoods.of(
-                                MovementBlockReason.EXPIRED,
+                        .map(expiry -> MovementObstacle.of(
+                                MovementRefusalReason.EXPIRED,
                                 ItemRangeOrUnit.items(part.ref(), part.first(), part.last()),
                                 expiry.toString()))
                         .stream());
     }
 
-    private List<BlockedGoods> expired(SelectionBrandShare share, LocalDate day) {
+    private List<MovementObstacle> expired(SelectionBrandShare share, LocalDate day) {
 
         if (!cache.get(
                 ANY_EXPIRED, List.of(share.products(), day), () -> movementRuleQueries.hasExpiredLot(share, day))) {
@@ -80,7 +81,7 @@ class ExpiryRule implements MovementRule {
         List<String> days = movementRuleQueries.pastExpiryDays(share.products(), day, share.items());
         return days.stream()
                 .flatMap(expiry -> movementRuleQueries.goodsExpiringOn(share, expiry).stream()
-                        .map(goods -> BlockedGoods.of(MovementBlockReason.EXPIRED, goods, expiry)))
+                        .map(goods -> MovementObstacle.of(MovementRefusalReason.EXPIRED, goods, expiry)))
                 .toList();
     }
 }

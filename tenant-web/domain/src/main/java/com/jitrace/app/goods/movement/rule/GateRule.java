@@ -4,10 +4,10 @@ import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.EventRecorder;
-import com.jitrace.app.goods.recording.GateOnlyProducts;
+import com.jitrace.app.goods.recording.GateRequiredProducts;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -30,13 +30,13 @@ class GateRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
-        return procedure == Movement.Procedure.PLAIN && act == AuthorisedAct.RECEIVE;
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisableAct act) {
+        return procedure == Movement.Procedure.PLAIN && act == AuthorisableAct.RECEIVE;
     }
 
     @Override
     public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
         boolean gated = databases.inTransaction(self, () -> eventRecorder.isForGate(movement.act(), movement.shares()));
-        return gated ? List.of(new MovementRefusal("", GateOnlyProducts.ONLY_AT_GATE)) : List.of();
+        return gated ? List.of(new MovementRefusal("", GateRequiredProducts.ONLY_AT_GATE)) : List.of();
     }
 }

@@ -3,12 +3,12 @@ package com.jitrace.app.goods.movement.rule;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.movement.StaleRefusalChecker;
-import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
-import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -27,25 +27,25 @@ class LaterLotRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
-        return procedure == Movement.Procedure.BRAND_ORDER && act == AuthorisedAct.RELEASE;
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisableAct act) {
+        return procedure == Movement.Procedure.BRAND_ORDER && act == AuthorisableAct.RELEASE;
     }
 
     @Override
     public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
-        return BlockedGoods.refusals(staleRefusalChecker.confirmed(
+        return MovementObstacle.refusals(staleRefusalChecker.confirmed(
                 self,
                 () -> Stream.concat(
                                 blocked(
-                                        MovementBlockReason.NOT_RELEASED,
+                                        MovementRefusalReason.NOT_RELEASED,
                                         movementItemRunQueries.notReleased(movement.shares())),
                                 blocked(
-                                        MovementBlockReason.LOT_RECALLED,
+                                        MovementRefusalReason.LOT_RECALLED,
                                         movementItemRunQueries.inRecalledLots(movement.shares())))
                         .toList()));
     }
 
-    private static Stream<BlockedGoods> blocked(MovementBlockReason reason, List<ItemRangeOrUnit> goods) {
-        return goods.stream().map(some -> BlockedGoods.of(reason, some, ""));
+    private static Stream<MovementObstacle> blocked(MovementRefusalReason reason, List<ItemRangeOrUnit> goods) {
+        return goods.stream().map(some -> MovementObstacle.of(reason, some, ""));
     }
 }

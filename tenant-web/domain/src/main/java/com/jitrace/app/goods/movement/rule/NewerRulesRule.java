@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -35,10 +35,10 @@ class NewerRulesRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisableAct act) {
         return !rules.haveBrandPowers()
                 && (procedure == Movement.Procedure.BRAND_ORDER
-                        || Set.of(AuthorisedAct.ASSEMBLE, AuthorisedAct.DISASSEMBLE)
+                        || Set.of(AuthorisableAct.ASSEMBLE, AuthorisableAct.DISASSEMBLE)
                                 .contains(act));
     }
 

@@ -7,7 +7,7 @@ import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -31,7 +31,7 @@ class OwnGoodsRule implements MovementRule {
 
     /** Those roles cannot work at a gate. */
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisableAct act) {
         return procedure != Movement.Procedure.GATE;
     }
 

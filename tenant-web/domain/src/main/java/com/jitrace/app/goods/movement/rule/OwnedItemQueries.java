@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.movement.rule;
 
-import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
-import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementObstacle;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.MovementStepQueries;
@@ -23,19 +23,19 @@ class OwnedItemQueries {
         this.movementStepQueries = movementStepQueries;
     }
 
-    List<BlockedGoods> among(List<SelectionBrandShare> shares) {
+    List<MovementObstacle> among(List<SelectionBrandShare> shares) {
         return shares.stream()
                 .flatMap(share -> share.items().stream())
                 .flatMap(this::among)
                 .toList();
     }
 
-    private Stream<BlockedGoods> among(BatchItems some) {
+    private Stream<MovementObstacle> among(BatchItems some) {
         ItemStateRun.Span bounds = new ItemStateRun.Span(
                 some.ranges().ranges().getFirst().first(), some.ranges().last());
         return movementStepQueries.ownedAmong(some.batch(), bounds).stream()
                 .filter(some.ranges()::contains)
-                .map(index -> BlockedGoods.of(
-                        MovementBlockReason.OWNED, ItemRangeOrUnit.items(some.batch(), index, index), ""));
+                .map(index -> MovementObstacle.of(
+                        MovementRefusalReason.OWNED, ItemRangeOrUnit.items(some.batch(), index, index), ""));
     }
 }

@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.movement.rule;
 
+import com.jitrace.app.extension.BrandOwnRulePack;
 import com.jitrace.app.extension.BrandPackSettings;
 import com.jitrace.app.extension.BrandPacks;
 import com.jitrace.app.extension.EnabledPackCache;
-import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.PackCaller;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.movement.Movement;
@@ -12,7 +12,7 @@ import com.jitrace.app.goods.movement.MovementRuleResult;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.EnumSet;
@@ -49,8 +49,8 @@ class PackRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
-        return !NOT_ASKED.contains(procedure) && act != AuthorisedAct.STOCK;
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisableAct act) {
+        return !NOT_ASKED.contains(procedure) && act != AuthorisableAct.STOCK;
     }
 
     @Override
@@ -70,7 +70,7 @@ class PackRule implements MovementRule {
         for (SelectionBrandShare share : movement.shares()) {
             BrandPacks brand = enabledPackCache.of(share.party().tenant());
             brand.missing().stream().filter(BrandPackSettings::stopOnFailure).forEach(judgement::refuseFor);
-            Optional<OwnRules> own = Optional.of(brand.own()).filter(rules -> areAsked(rules, movement));
+            Optional<BrandOwnRulePack> own = Optional.of(brand.own()).filter(rules -> areAsked(rules, movement));
             judgement.add(
                     share,
                     brand.enabled().isEmpty() && own.isEmpty()
@@ -81,7 +81,7 @@ class PackRule implements MovementRule {
     }
 
     /** What a gate sends back has never come in, so no rule for shipments may keep it there. */
-    private static boolean areAsked(OwnRules rules, Movement movement) {
+    private static boolean areAsked(BrandOwnRulePack rules, Movement movement) {
         return switch (movement.act()) {
             case OBSERVE -> !rules.file().steps().isEmpty();
             case ASSEMBLE -> rules.concerns("assemble") || rules.concerns("build-in");

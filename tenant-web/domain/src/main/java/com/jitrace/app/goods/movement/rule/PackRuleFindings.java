@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.movement.rule;
 
+import com.jitrace.app.extension.BrandOwnRulePack;
 import com.jitrace.app.extension.BrandPackSettings;
-import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.PackCaller;
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.extension.PackFieldSet;
@@ -11,19 +11,19 @@ import com.jitrace.app.extension.PackReleaseRules;
 import com.jitrace.app.goods.context.PackItemContextFactory;
 import com.jitrace.app.goods.context.SimilarItemGroup;
 import com.jitrace.app.goods.movement.Movement;
+import com.jitrace.app.goods.movement.MovementDetailsInput;
 import com.jitrace.app.goods.movement.MovementRuleResult;
-import com.jitrace.app.goods.movement.StepInput;
-import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
-import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.document.StepDocument;
+import com.jitrace.app.sync.document.StepPackValuesDocument;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.text.BilingualText;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.spi.BusinessStep;
 import com.jitrace.spi.ProcessStep;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ final class PackRuleFindings {
     private static final int VALUE_CHARACTERS_MAX = 10_000;
 
     private final Movement movement;
-    private final StepInput input;
+    private final MovementDetailsInput input;
     private final PackCaller packCaller;
     private final Predicate<String> isGuessable;
     private final Set<MovementRefusal> refusals = new LinkedHashSet<>();
@@ -82,7 +82,7 @@ final class PackRuleFindings {
                         first -> ask(item, share, goods.brandParty()));
                 answer.stream()
                         .filter(PackFinding::stops)
-                        .forEach(stop -> refusals.add(blocked(MovementBlockReason.PACK_RULE, group, stop.code())
+                        .forEach(stop -> refusals.add(blocked(MovementRefusalReason.PACK_RULE, group, stop.code())
                                 .withArguments(stop.text())));
                 answer.stream()
                         .filter(finding -> !finding.stops())
@@ -108,7 +108,8 @@ final class PackRuleFindings {
                 values.entrySet().stream()
                         .filter(brand -> isBusinessStep() || !brand.getValue().isEmpty())
                         .collect(Collectors.toMap(
-                                Map.Entry::getKey, brand -> new StepDocument(step(brand.getKey()), brand.getValue()))));
+                                Map.Entry::getKey,
+                                brand -> new StepPackValuesDocument(step(brand.getKey()), brand.getValue()))));
     }
 
     private boolean isBusinessStep() {
@@ -117,7 +118,7 @@ final class PackRuleFindings {
 
     private String step(OrganisationId brand) {
         return isBusinessStep()
-                ? OwnRules.untagged(input.businessStep(), brand)
+                ? BrandOwnRulePack.untagged(input.businessStep(), brand)
                 : movement.act().written();
     }
 
@@ -139,8 +140,8 @@ final class PackRuleFindings {
             } else if (!isHeld(share, state)) {
                 refusals.add(blocked(
                         share.own() && state.status().equals(ItemState.SOLD)
-                                ? MovementBlockReason.SOLD
-                                : MovementBlockReason.NOT_HELD,
+                                ? MovementRefusalReason.SOLD
+                                : MovementRefusalReason.NOT_HELD,
                         group,
                         ""));
             }
@@ -154,7 +155,7 @@ final class PackRuleFindings {
             return Optional.empty();
         } else if (isGuessable.test(sold.ref())
                 && !sold.run().state().custodian().equals(share.party().id())) {
-            return Optional.of(blocked(MovementBlockReason.GUESSABLE_SERIAL, sold, ""));
+            return Optional.of(blocked(MovementRefusalReason.GUESSABLE_SERIAL, sold, ""));
         }
         return input.scanned().contains(sold.ref(), sold.run().span())
                 ? Optional.empty()
@@ -180,7 +181,7 @@ final class PackRuleFindings {
 
     private List<PackFinding> ask(PackItemView item, SelectionBrandShare share, String brandParty) {
         if (!item.pack().isOwn()
-                && movement.act() == AuthorisedAct.RELEASE
+                && movement.act() == AuthorisableAct.RELEASE
                 && movement.procedure() == Movement.Procedure.ASSEMBLY
                 && PackReleaseRules.needValues(item.pack())) {
             return List.of();
@@ -209,7 +210,7 @@ final class PackRuleFindings {
         item.enabled().own().filter(own -> hasForm).ifPresent(own -> keep(brand, own.result(step, item.context())));
         // only a gate can send back what it has not let in
         List<PackFinding> findings =
-                movement.act() == AuthorisedAct.RECEIVE && movement.procedure() != Movement.Procedure.GATE
+                movement.act() == AuthorisableAct.RECEIVE && movement.procedure() != Movement.Procedure.GATE
                         ? packCaller.checkStep(item, step)
                         : packCaller.checkStepAndRelease(item, step);
         return hasForm
@@ -217,7 +218,7 @@ final class PackRuleFindings {
                                 .own()
                                 .filter(own -> !own.pack().passes(step, item.context()))
                                 .isPresent()
-                ? Stream.concat(Stream.of(OwnRules.NOT_PASSED), findings.stream())
+                ? Stream.concat(Stream.of(BrandOwnRulePack.NOT_PASSED), findings.stream())
                         .toList()
                 : findings;
     }
@@ -226,7 +227,7 @@ final class PackRuleFindings {
     private Map<String, String> typed(PackFieldSet fields, OrganisationId brand) {
         Map<String, String> named = new HashMap<>();
         input.values().forEach((name, value) -> {
-            String local = OwnRules.untagged(name, brand);
+            String local = BrandOwnRulePack.untagged(name, brand);
             if (fields.pack().owns(local) && !value.isBlank()) {
                 named.put(local, value);
                 takenNames.add(name);
@@ -246,17 +247,17 @@ final class PackRuleFindings {
     }
 
     private String name(PackDescription pack, SelectionBrandShare share) {
-        if ((movement.act() == AuthorisedAct.ASSEMBLE || movement.act() == AuthorisedAct.DISASSEMBLE)
+        if ((movement.act() == AuthorisableAct.ASSEMBLE || movement.act() == AuthorisableAct.DISASSEMBLE)
                 && !share.equals(movement.shares().getFirst())) {
-            return movement.act() == AuthorisedAct.ASSEMBLE ? "build-in" : "take-out";
+            return movement.act() == AuthorisableAct.ASSEMBLE ? "build-in" : "take-out";
         }
         return pack.businessStep(step(share.party().tenant()))
                 .map(BusinessStep::id)
                 .orElse(movement.act().written());
     }
 
-    private static MovementRefusal blocked(MovementBlockReason why, SimilarItemGroup group, String other) {
-        return BlockedGoods.of(why, items(group), other).refusal();
+    private static MovementRefusal blocked(MovementRefusalReason why, SimilarItemGroup group, String other) {
+        return MovementObstacle.of(why, items(group), other).refusal();
     }
 
     private static ItemRangeOrUnit items(SimilarItemGroup group) {

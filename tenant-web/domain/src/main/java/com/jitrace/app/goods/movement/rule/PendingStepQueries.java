@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.movement.rule;
 
-import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.extension.BrandOwnRulePack;
 import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.expected.ItemValueMap;
 import com.jitrace.app.goods.expected.PendingGoodsState;
@@ -9,17 +9,17 @@ import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
-import com.jitrace.app.sync.document.StepDocument;
+import com.jitrace.app.sync.document.StepPackValuesDocument;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.ProjectionWaiter;
 import com.jitrace.chain.entry.AssemblyStatement;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.EventPlace;
 import com.jitrace.chain.entry.GoodsEventStatement;
 import com.jitrace.chain.entry.IndexRanges;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import com.jitrace.chain.entry.MovementStatement;
 import com.jitrace.chain.entry.ObserveStatement;
 import com.jitrace.chain.entry.PackingStatement;
@@ -62,12 +62,13 @@ class PendingStepQueries {
     }
 
     /** The steps of each item, oldest first. Read the final steps afterwards: one that becomes final meanwhile then counts twice, which does no harm. */
-    ItemValueMap<List<ProcessStep>> of(OrganisationId self, SelectionBrandShare share, OwnRules rules, Instant now) {
+    ItemValueMap<List<ProcessStep>> of(
+            OrganisationId self, SelectionBrandShare share, BrandOwnRulePack rules, Instant now) {
         ItemValueMap<List<ProcessStep>> steps = new ItemValueMap<>(List.of());
         ProcessStep.Party author = new ProcessStep.Party(share.party().id(), "", share.own());
         databases.readOnly(self, () -> {
             List<GoodsEventStatement> events =
-                    outbox.openOf(author.id(), rules.looksBackAt(AuthorisedAct.SELL.written())).stream()
+                    outbox.openOf(author.id(), rules.looksBackAt(AuthorisableAct.SELL.written())).stream()
                             .filter(GoodsEventStatement.class::isInstance)
                             .map(GoodsEventStatement.class::cast)
                             .toList();
@@ -76,17 +77,19 @@ class PendingStepQueries {
                             || event instanceof AssemblyStatement
                             || rules.looksBackAt(event.type()))
                     .toList();
-            Map<String, StepDocument> documents = new HashMap<>();
+            Map<String, StepPackValuesDocument> documents = new HashMap<>();
             commitmentOpeningRepository
                     .findAll(relevant.stream()
                             .flatMap(event -> event.details().doc().stream())
                             .distinct()
                             .toList())
-                    .forEach(opening -> StepDocument.of(opening)
+                    .forEach(opening -> StepPackValuesDocument.of(opening)
                             .ifPresent(document -> documents.put(opening.commitment(), document)));
             for (GoodsEventStatement event : relevant) {
-                StepDocument document =
-                        event.details().doc().map(documents::get).orElse(new StepDocument(event.type(), Map.of()));
+                StepPackValuesDocument document = event.details()
+                        .doc()
+                        .map(documents::get)
+                        .orElse(new StepPackValuesDocument(event.type(), Map.of()));
                 names(event, document, rules, events).forEach((name, items) -> {
                     ProcessStep step = new ProcessStep(
                             name,
@@ -113,13 +116,16 @@ class PendingStepQueries {
 
     /** The items of an entry by the name of their step. */
     private Map<String, List<BatchItems>> names(
-            GoodsEventStatement event, StepDocument document, OwnRules rules, List<GoodsEventStatement> pending) {
+            GoodsEventStatement event,
+            StepPackValuesDocument document,
+            BrandOwnRulePack rules,
+            List<GoodsEventStatement> pending) {
         if (event instanceof AssemblyStatement building) {
-            ItemName item = building.item();
+            ItemReference item = building.item();
             return Map.of(
                     event.type(),
                     List.of(new BatchItems(item.batch(), IndexRanges.of(item.index(), item.index()))),
-                    event.act() == AuthorisedAct.ASSEMBLE ? "build-in" : "take-out",
+                    event.act() == AuthorisableAct.ASSEMBLE ? "build-in" : "take-out",
                     building.parts().items());
         }
         if (event instanceof PackingStatement packing) {

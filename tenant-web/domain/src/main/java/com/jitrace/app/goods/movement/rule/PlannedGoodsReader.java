@@ -1,15 +1,15 @@
 package com.jitrace.app.goods.movement.rule;
 
-import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.extension.BrandOwnRulePack;
+import com.jitrace.app.goods.context.PackContextHistoryEditor;
 import com.jitrace.app.goods.context.PackContextPurpose;
-import com.jitrace.app.goods.context.PackHistoryEditor;
 import com.jitrace.app.goods.context.PackItemContextFactory;
 import com.jitrace.app.goods.context.SimilarItemGroup;
 import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.expected.ItemValueMap;
 import com.jitrace.app.goods.movement.Movement;
-import com.jitrace.app.goods.movement.StepInput;
-import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.MovementDetailsInput;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
@@ -17,7 +17,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.spi.Circumstances;
@@ -69,10 +69,10 @@ class PlannedGoodsReader {
     private record BatchAndLot(String ref, String lot) {}
 
     /** @param own the brand's own rules, if they are asked too */
-    Found of(OrganisationId self, Movement movement, SelectionBrandShare share, Optional<OwnRules> own) {
+    Found of(OrganisationId self, Movement movement, SelectionBrandShare share, Optional<BrandOwnRulePack> own) {
         OrganisationId brand = share.party().tenant();
         String brandParty = organisationDirectory.brandParty(brand);
-        StepInput input = movement.input();
+        MovementDetailsInput input = movement.input();
         Map<BatchAndLot, List<BatchItems>> items =
                 input.earlier().of(SelectionBrandShare.itemsOf(resolver.opened(self, share))).stream()
                         .collect(Collectors.groupingBy(
@@ -80,12 +80,12 @@ class PlannedGoodsReader {
                                         part.ref(),
                                         part.value()
                                                 .release()
-                                                .flatMap(StepAction.Release::lot)
+                                                .flatMap(MovementAction.Release::lot)
                                                 .orElse(input.lot())),
                                 LinkedHashMap::new,
                                 Collectors.mapping(ItemValueMap.Part::items, Collectors.toList())));
-        PlannedStepContexts planned =
-                new PlannedStepContexts(input, share.party().id(), brandParty);
+        PlannedStepPackContexts planned =
+                new PlannedStepPackContexts(input, share.party().id(), brandParty);
         ItemValueMap<List<ProcessStep>> notFinal = own.filter(rules -> rules.uses(Fact.Scope.LAST))
                 .map(rules -> pending.of(self, share, rules, clock.instant()))
                 .orElseGet(() -> new ItemValueMap<>(List.of()));
@@ -112,10 +112,10 @@ class PlannedGoodsReader {
     }
 
     private static Circumstances.Checkpoint checkpoint(Movement movement) {
-        if (movement.procedure() == Movement.Procedure.GATE && movement.act() == AuthorisedAct.RECEIVE) {
+        if (movement.procedure() == Movement.Procedure.GATE && movement.act() == AuthorisableAct.RECEIVE) {
             return Circumstances.Checkpoint.GATE;
         }
-        return movement.procedure() == Movement.Procedure.ASSEMBLY && movement.act() == AuthorisedAct.RELEASE
+        return movement.procedure() == Movement.Procedure.ASSEMBLY && movement.act() == AuthorisableAct.RELEASE
                 ? Circumstances.Checkpoint.FINAL_CHECK
                 : Circumstances.Checkpoint.NONE;
     }
@@ -134,7 +134,8 @@ class PlannedGoodsReader {
                         group.packs().stream()
                                 .map(item -> item.askedAt(checkpoint, markets))
                                 .map(item -> item.pack().isOwn()
-                                        ? item.withContext(PackHistoryEditor.followedBy(item.context(), part.value()))
+                                        ? item.withContext(
+                                                PackContextHistoryEditor.followedBy(item.context(), part.value()))
                                         : item)
                                 .toList()));
     }

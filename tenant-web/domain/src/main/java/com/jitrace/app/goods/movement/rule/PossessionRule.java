@@ -4,17 +4,17 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.movement.StaleRefusalChecker;
-import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
-import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemRunBuffer;
 import com.jitrace.app.sync.readmodel.ItemRunTable;
 import com.jitrace.app.sync.readmodel.ItemRunTableRepository;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -49,13 +49,13 @@ class PossessionRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
-        return act == AuthorisedAct.RETURN;
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisableAct act) {
+        return act == AuthorisableAct.RETURN;
     }
 
     @Override
     public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
-        List<BlockedGoods> blocked = new ArrayList<>();
+        List<MovementObstacle> blocked = new ArrayList<>();
         for (SelectionBrandShare share : movement.shares()) {
             if (share.own()) {
                 continue;
@@ -72,11 +72,11 @@ class PossessionRule implements MovementRule {
                         self, () -> ofOthers(share.party().id(), byNumbers, guessable)));
             }
         }
-        return BlockedGoods.refusals(blocked);
+        return MovementObstacle.refusals(blocked);
     }
 
     /** The custodian of a sold item is its seller. */
-    private List<BlockedGoods> ofOthers(String party, ItemSet named, Set<String> guessable) {
+    private List<MovementObstacle> ofOthers(String party, ItemSet named, Set<String> guessable) {
         ItemRunBuffer certified = itemRunTableRepository.buffer(ItemRunTable.READ_MODEL);
         certified.preload(named.items());
         ItemSet own = ItemSet.of(named.stretches().stream()
@@ -88,10 +88,10 @@ class PossessionRule implements MovementRule {
         return named.without(own).stretches().stream()
                 .map(some -> ItemRangeOrUnit.items(
                         some.ref(), some.span().first(), some.span().last()))
-                .map(goods -> BlockedGoods.of(
+                .map(goods -> MovementObstacle.of(
                         guessable.contains(goods.ref())
-                                ? MovementBlockReason.GUESSABLE_SERIAL
-                                : MovementBlockReason.CODES_NEEDED,
+                                ? MovementRefusalReason.GUESSABLE_SERIAL
+                                : MovementRefusalReason.CODES_NEEDED,
                         goods,
                         ""))
                 .toList();

@@ -3,16 +3,16 @@ package com.jitrace.app.goods.movement.rule;
 import com.jitrace.app.goods.custody.RecalledGoodsService;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
-import com.jitrace.app.goods.outcome.BlockedGoods;
-import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.sync.readmodel.RecallCache;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -47,9 +47,9 @@ class RecallRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
-        return act == AuthorisedAct.SELL
-                || (act == AuthorisedAct.SHIP
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisableAct act) {
+        return act == AuthorisableAct.SELL
+                || (act == AuthorisableAct.SHIP
                         && (procedure == Movement.Procedure.PLAIN || procedure == Movement.Procedure.BRAND_ORDER));
     }
 
@@ -63,13 +63,13 @@ class RecallRule implements MovementRule {
                 .map(share -> share.party().tenant())
                 .distinct()
                 .forEach(projector::follow);
-        return BlockedGoods.refusals(recalled(self, movement));
+        return MovementObstacle.refusals(recalled(self, movement));
     }
 
-    private List<BlockedGoods> recalled(OrganisationId self, Movement movement) {
+    private List<MovementObstacle> recalled(OrganisationId self, Movement movement) {
         return movement.shares().stream()
                 .filter(this::mayBeRecalled)
-                .flatMap(share -> movement.act() == AuthorisedAct.SELL
+                .flatMap(share -> movement.act() == AuthorisableAct.SELL
                         ? recalledGoodsService.among(self, share).stream()
                         : goingOn(self, share, movement.addressee()))
                 .toList();
@@ -83,7 +83,7 @@ class RecallRule implements MovementRule {
                         share.items().stream().map(BatchItems::batch).collect(Collectors.toSet())));
     }
 
-    private Stream<BlockedGoods> goingOn(OrganisationId self, SelectionBrandShare share, String addressee) {
+    private Stream<MovementObstacle> goingOn(OrganisationId self, SelectionBrandShare share, String addressee) {
         if (addressee.isEmpty() || addressee.equals(share.party().id())) {
             return Stream.empty();
         }
@@ -93,6 +93,7 @@ class RecallRule implements MovementRule {
                         share.party().tenant(),
                         () -> movementRuleQueries.isBack(
                                 one.goods(), share.party().id(), addressee)))
-                .map(one -> new BlockedGoods(MovementBlockReason.ONLY_BACK, one.goods(), one.other(), one.remedy()));
+                .map(one ->
+                        new MovementObstacle(MovementRefusalReason.ONLY_BACK, one.goods(), one.other(), one.remedy()));
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.movement.rule;
 
+import com.jitrace.app.extension.BrandOwnRulePack;
 import com.jitrace.app.extension.EnabledPackCache;
-import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.PackField;
 import com.jitrace.app.goods.media.MediaFileFinder;
 import com.jitrace.app.goods.movement.Movement;
@@ -9,7 +9,7 @@ import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.text.BilingualText;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -43,7 +43,7 @@ class StepFileRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisableAct act) {
         return procedure == Movement.Procedure.PLAIN;
     }
 
@@ -62,7 +62,7 @@ class StepFileRule implements MovementRule {
         return movement.shares().stream()
                 .map(share -> share.party().tenant())
                 .distinct()
-                .flatMap(brand -> enabledPackCache.of(brand).field(OwnRules.untagged(name, brand)).stream())
+                .flatMap(brand -> enabledPackCache.of(brand).field(BrandOwnRulePack.untagged(name, brand)).stream())
                 .filter(PackField::isFile)
                 .findFirst();
     }

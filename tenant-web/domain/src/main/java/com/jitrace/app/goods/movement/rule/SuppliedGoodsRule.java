@@ -2,16 +2,16 @@ package com.jitrace.app.goods.movement.rule;
 
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
-import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
-import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -30,17 +30,17 @@ class SuppliedGoodsRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
-        return act == AuthorisedAct.RETURN || act == AuthorisedAct.CORRECT;
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisableAct act) {
+        return act == AuthorisableAct.RETURN || act == AuthorisableAct.CORRECT;
     }
 
     @Override
     public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
-        return BlockedGoods.refusals(movement.shares().stream()
+        return MovementObstacle.refusals(movement.shares().stream()
                 .flatMap(share -> share.items().stream()
                         .flatMap(items -> supplied(share.party().tenant(), items).stretches().stream()))
-                .map(some -> BlockedGoods.of(
-                        MovementBlockReason.SUPPLIED,
+                .map(some -> MovementObstacle.of(
+                        MovementRefusalReason.SUPPLIED,
                         ItemRangeOrUnit.items(
                                 some.ref(), some.span().first(), some.span().last()),
                         ""))

@@ -3,11 +3,11 @@ package com.jitrace.app.goods.movement.rule;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.MovementRefusal;
-import com.jitrace.app.organisation.suspension.Suspension;
+import com.jitrace.app.organisation.suspension.BrandSuspension;
 import com.jitrace.app.organisation.suspension.SuspensionQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -25,8 +25,8 @@ class SuspendedBrandRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
-        return procedure == Movement.Procedure.PLAIN && act == AuthorisedAct.RELEASE;
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisableAct act) {
+        return procedure == Movement.Procedure.PLAIN && act == AuthorisableAct.RELEASE;
     }
 
     @Override
@@ -35,6 +35,6 @@ class SuspendedBrandRule implements MovementRule {
                 .map(share -> share.party().tenant())
                 .distinct()
                 .anyMatch(brand -> databases.readOnly(brand, suspensionQueries::isInForce));
-        return suspended ? List.of(new MovementRefusal("", Suspension.REFUSAL)) : List.of();
+        return suspended ? List.of(new MovementRefusal("", BrandSuspension.REFUSAL)) : List.of();
     }
 }

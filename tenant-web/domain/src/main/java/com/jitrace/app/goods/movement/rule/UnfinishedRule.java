@@ -3,13 +3,13 @@ package com.jitrace.app.goods.movement.rule;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.movement.StaleRefusalChecker;
-import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -36,9 +36,9 @@ class UnfinishedRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisableAct act) {
         return procedure == Movement.Procedure.PLAIN
-                && Set.of(AuthorisedAct.SHIP, AuthorisedAct.SELL).contains(act);
+                && Set.of(AuthorisableAct.SHIP, AuthorisableAct.SELL).contains(act);
     }
 
     @Override
@@ -46,10 +46,10 @@ class UnfinishedRule implements MovementRule {
         if (movement.shares().stream().noneMatch(SelectionBrandShare::own)) {
             return List.of();
         }
-        return BlockedGoods.refusals(staleRefusalChecker.confirmed(self, () -> among(movement)));
+        return MovementObstacle.refusals(staleRefusalChecker.confirmed(self, () -> among(movement)));
     }
 
-    private List<BlockedGoods> among(Movement movement) {
+    private List<MovementObstacle> among(Movement movement) {
         Map<String, BitSet> named = new TreeMap<>();
         for (SelectionBrandShare share :
                 movement.shares().stream().filter(SelectionBrandShare::own).toList()) {
@@ -70,7 +70,7 @@ class UnfinishedRule implements MovementRule {
                         .entrySet()
                         .stream()
                         .filter(one -> batch.getValue().get(one.getKey()))
-                        .map(one -> BlockedGoods.of(
+                        .map(one -> MovementObstacle.of(
                                 one.getValue(), ItemRangeOrUnit.items(batch.getKey(), one.getKey(), one.getKey()), "")))
                 .toList();
     }

@@ -5,7 +5,7 @@ import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -23,8 +23,8 @@ class WithdrawnProductRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, AuthorisedAct act) {
-        return procedure == Movement.Procedure.PLAIN && act == AuthorisedAct.RELEASE;
+    public boolean appliesTo(Movement.Procedure procedure, AuthorisableAct act) {
+        return procedure == Movement.Procedure.PLAIN && act == AuthorisableAct.RELEASE;
     }
 
     @Override

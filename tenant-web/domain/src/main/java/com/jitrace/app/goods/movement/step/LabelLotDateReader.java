@@ -17,9 +17,9 @@ public final class LabelLotDateReader {
     private LabelLotDateReader() {}
 
     /** @param faults gets what is misprinted, or contradicts the stated lot and days */
-    public static StepAction.Release of(
-            StepAction.Release stated, ScannedLabelText label, Consumer<MovementRefusal> faults) {
-        StepAction.Release printed = StepAction.Release.of(
+    public static MovementAction.Release of(
+            MovementAction.Release stated, ScannedLabelText label, Consumer<MovementRefusal> faults) {
+        MovementAction.Release printed = MovementAction.Release.of(
                 label.lot(),
                 new LotDates(day(label.made(), faults), day(label.expires(), faults), day(label.bestBefore(), faults)));
         stated.lot()
@@ -29,7 +29,7 @@ public final class LabelLotDateReader {
                         new MovementRefusal("", "capture.label-other-lot").withArguments(label.lot(), lot)));
         Optional<String> lot = stated.lot().or(printed::lot);
         contradiction(lot.orElse(""), printed.days(), stated.days()).ifPresent(faults);
-        return new StepAction.Release(lot, stated.days().or(printed.days()));
+        return new MovementAction.Release(lot, stated.days().or(printed.days()));
     }
 
     /** The day of production may differ, because a lot can be made over several days. */

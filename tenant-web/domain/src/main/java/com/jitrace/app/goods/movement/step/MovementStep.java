@@ -2,7 +2,7 @@ package com.jitrace.app.goods.movement.step;
 
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.ChainLimits;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,31 +20,31 @@ import java.util.function.ToIntFunction;
  */
 public record MovementStep(
         int row,
-        StepAction action,
+        MovementAction action,
         GoodsSelection goods,
         Optional<PlaceInput> where,
         Optional<Long> at,
         Map<String, String> values) {
 
     public MovementStep {
-        if (action instanceof StepAction.Sell && where.isEmpty()) {
+        if (action instanceof MovementAction.Sell && where.isEmpty()) {
             throw new IllegalArgumentException("the sale in row " + row + " has no place");
         }
         values = Map.copyOf(values);
     }
 
     /** It happens now, and has no values. */
-    public MovementStep(int row, StepAction action, GoodsSelection goods, Optional<PlaceInput> where) {
+    public MovementStep(int row, MovementAction action, GoodsSelection goods, Optional<PlaceInput> where) {
         this(row, action, goods, where, Optional.empty(), Map.of());
     }
 
-    public AuthorisedAct act() {
+    public AuthorisableAct act() {
         return action.act();
     }
 
     /** Whether it is a sale that a partner has reported, which may have been long ago. */
     public boolean isReportedSale() {
-        return action instanceof StepAction.Sell(boolean forPartner) && forPartner;
+        return action instanceof MovementAction.Sell(boolean forPartner) && forPartner;
     }
 
     /** Sorts packings that came in any order so that each unit is filled before it is packed. Other steps keep their order. */
@@ -56,7 +56,7 @@ public record MovementStep(
                 .orElse(0);
         for (int level = 0; level < ChainLimits.UNIT_DEPTH_MAX; level++) {
             for (MovementStep step : steps) {
-                if (step.action instanceof StepAction.Pack pack) {
+                if (step.action instanceof MovementAction.Pack pack) {
                     depths.merge(pack.unit(), depth.applyAsInt(step) + 1, Math::max);
                 }
             }

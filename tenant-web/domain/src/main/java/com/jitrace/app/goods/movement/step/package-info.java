@@ -5,19 +5,19 @@
  *
  * <h2>Movements</h2>
  *
- * <p>Commands, files, EPCIS events and connectors all become a list of {@code MovementStep} values: a {@code StepAction}, goods,
+ * <p>Commands, files, EPCIS events and connectors all become a list of {@code MovementStep} values: a {@code MovementAction}, goods,
  * place, time, the values for packs, and the source row. A command such as {@code ShipGoodsCommand} is usually a list of one.
  * {@code MovementService.check} returns the refusals and findings of each row, and {@code record} writes the
  * accepted steps in one transaction.
  *
  * <ol>
- *   <li>{@code StepResolver} reads the state of all named goods once and applies the organisation's pending records.
+ *   <li>{@code MovementGoodsResolver} reads the state of all named goods once and applies the organisation's pending records.
  *       The result, {@code PendingGoodsState}, stays in memory.
  *   <li>{@code StepChecker} divides the list into rounds: consecutive steps of one act that share no goods.
  *   <li>{@code StepRuleEvaluator} asks the {@code MovementRule} beans about a round in stages: route, authorisation, custody,
  *       condition, packs. Similar steps are asked about together.
  *   <li>The accepted steps become entries. These are applied to {@code PendingGoodsState}, so the next round meets the
- *       goods as they will be. Rules find the earlier steps in {@code StepInput.earlier}.
+ *       goods as they will be. Rules find the earlier steps in {@code MovementDetailsInput.earlier}.
  *   <li>{@code StepWriter} stores the entries with their lots, labels and despatches.
  * </ol>
  *
@@ -34,9 +34,9 @@
  * <p>A source for signed-in users reads scans with {@code CodeLookup.read}, which also knows adopted serials. From
  * then on, each item has a code.
  *
- * <p>A shipment to another brand becomes a {@code StepAction.Supply}, which sells the goods. {@code supply.link} then
+ * <p>A shipment to another brand becomes a {@code MovementAction.Supply}, which sells the goods. {@code supply.link} then
  * issues, registers and ships their stand-ins in repeatable stages, and {@code goods.supplied} keeps the pairs at the
- * maker, where {@code SupplyWarningListener} follows them.
+ * maker, where {@code SuppliedGoodsWarningListener} follows them.
  *
  * <p>Counted receipts, settlements, corrections, gates and assembly are not steps. They run the same rules before
  * their transaction, but check authorisation and custody in their own way.

@@ -40,7 +40,7 @@ class EpcisAnchorTaskTest {
         runUntilIdle(application.the(CaptureProcessingTask.class));
         runUntilIdle(new EpcisAnchorTask(
                 application.the(UnitOfWork.class),
-                application.the(CaptureSenderContext.class),
+                application.the(CaptureSenderImpersonation.class),
                 new SigningPartyFinder(application.the(OrganisationDirectory.class), new ChainRulesVersion(3)),
                 application.the(Outbox.class),
                 application.the(CaptureFinisher.class),

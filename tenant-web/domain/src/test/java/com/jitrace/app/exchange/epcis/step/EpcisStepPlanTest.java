@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.goods.lot.LotDates;
-import com.jitrace.app.goods.movement.step.StepAction;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import java.time.LocalDate;
 import java.util.Optional;
 import java.util.Set;
@@ -31,7 +31,7 @@ class EpcisStepPlanTest {
                  "order":"","despatch":"","expires":"2039-01-31"}""");
 
         assertThat(step.action())
-                .isEqualTo(StepAction.Release.of(
+                .isEqualTo(MovementAction.Release.of(
                         "L1",
                         new LotDates(Optional.empty(), Optional.of(LocalDate.of(2039, 1, 31)), Optional.empty())));
         assertThat(EpcisEventStep.read(step.text())).isEqualTo(step);

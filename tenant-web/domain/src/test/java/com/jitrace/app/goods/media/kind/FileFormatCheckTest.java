@@ -55,7 +55,7 @@ class FileFormatCheckTest {
             if (length >= known) {
                 assertThat(((Faulty) found).fault())
                         .as("%s of %s bytes", length, whole.length)
-                        .isEqualTo(FileFault.CUT_OFF);
+                        .isEqualTo(MediaRefusalReason.CUT_OFF);
             }
         }
     }
@@ -64,7 +64,7 @@ class FileFormatCheckTest {
     void aLiveRecordingThatEndsInsideABlockIsCutOff() {
         byte[] live = SomeFiles.webm("webm", 1, true);
         for (int missing = 1; missing < SomeFiles.PICTURES.length; missing++) {
-            assertThat(fault(Arrays.copyOf(live, live.length - missing))).isEqualTo(FileFault.CUT_OFF);
+            assertThat(fault(Arrays.copyOf(live, live.length - missing))).isEqualTo(MediaRefusalReason.CUT_OFF);
         }
     }
 
@@ -77,8 +77,8 @@ class FileFormatCheckTest {
         byte[] pictures = Arrays.copyOfRange(first, data, first.length);
         byte[] table = Arrays.copyOfRange(first, movie, data);
         assertThat(look(SomeFiles.join(without, pictures, table))).isEqualTo(new Whole(MediaKind.MP4));
-        assertThat(fault(SomeFiles.join(without, pictures))).isEqualTo(FileFault.CUT_OFF);
-        assertThat(fault(SomeFiles.join(without, table, SomeFiles.box("mdat")))).isEqualTo(FileFault.CUT_OFF);
+        assertThat(fault(SomeFiles.join(without, pictures))).isEqualTo(MediaRefusalReason.CUT_OFF);
+        assertThat(fault(SomeFiles.join(without, table, SomeFiles.box("mdat")))).isEqualTo(MediaRefusalReason.CUT_OFF);
     }
 
     @Test
@@ -86,23 +86,23 @@ class FileFormatCheckTest {
         byte[] quick =
                 ("%PDF-1.5\n1 0 obj\n<</Linearized 1/L 90000>>\nendobj\nxref\n0 1\ntrailer\n<<>>\nstartxref\n0\n%%EOF\n")
                         .getBytes(StandardCharsets.US_ASCII);
-        assertThat(fault(quick)).isEqualTo(FileFault.CUT_OFF);
-        assertThat(fault(SomeFiles.join(quick, SomeFiles.PICTURES))).isEqualTo(FileFault.CUT_OFF);
+        assertThat(fault(quick)).isEqualTo(MediaRefusalReason.CUT_OFF);
+        assertThat(fault(SomeFiles.join(quick, SomeFiles.PICTURES))).isEqualTo(MediaRefusalReason.CUT_OFF);
     }
 
     @Test
     void bytesBehindTheEndCanHideAnotherFile() {
         byte[] zip = SomeFiles.join(SomeFiles.latin("PK\u0003\u0004"), SomeFiles.PICTURES);
-        assertThat(fault(SomeFiles.join(SomeFiles.pdf(), zip))).isEqualTo(FileFault.TRAILING);
-        assertThat(fault(SomeFiles.join(SomeFiles.mp4(), zip))).isEqualTo(FileFault.TRAILING);
-        assertThat(fault(SomeFiles.join(SomeFiles.webm(), zip))).isEqualTo(FileFault.TRAILING);
-        assertThat(fault(SomeFiles.join(SomeFiles.webm("webm", 1, true), zip))).isEqualTo(FileFault.TRAILING);
+        assertThat(fault(SomeFiles.join(SomeFiles.pdf(), zip))).isEqualTo(MediaRefusalReason.TRAILING);
+        assertThat(fault(SomeFiles.join(SomeFiles.mp4(), zip))).isEqualTo(MediaRefusalReason.TRAILING);
+        assertThat(fault(SomeFiles.join(SomeFiles.webm(), zip))).isEqualTo(MediaRefusalReason.TRAILING);
+        assertThat(fault(SomeFiles.join(SomeFiles.webm("webm", 1, true), zip))).isEqualTo(MediaRefusalReason.TRAILING);
         byte[] room = SomeFiles.join(new byte[] {(byte) 0xEC, (byte) 0x85}, SomeFiles.latin("PK\u0003\u0004!"));
         assertThat(fault(SomeFiles.join(SomeFiles.webm(), room)))
                 .as("an element that may hold anything, behind the segment")
-                .isEqualTo(FileFault.TRAILING);
+                .isEqualTo(MediaRefusalReason.TRAILING);
         byte[] white = " ".repeat(2_000).getBytes(StandardCharsets.US_ASCII);
-        assertThat(fault(SomeFiles.join(SomeFiles.pdf(), white))).isEqualTo(FileFault.TRAILING);
+        assertThat(fault(SomeFiles.join(SomeFiles.pdf(), white))).isEqualTo(MediaRefusalReason.TRAILING);
         assertThat(look(SomeFiles.join(SomeFiles.pdf(), SomeFiles.latin("\r\n \n"))))
                 .isEqualTo(new Whole(MediaKind.PDF));
     }
@@ -118,12 +118,12 @@ class FileFormatCheckTest {
             " %PDF-1.7 with something before it",
             "MZ a program"
         }) {
-            assertThat(fault(SomeFiles.latin(other))).as(other).isEqualTo(FileFault.UNKNOWN);
+            assertThat(fault(SomeFiles.latin(other))).as(other).isEqualTo(MediaRefusalReason.UNKNOWN);
         }
-        assertThat(fault(SomeFiles.webm("matroska", 1, false))).isEqualTo(FileFault.UNKNOWN);
+        assertThat(fault(SomeFiles.webm("matroska", 1, false))).isEqualTo(MediaRefusalReason.UNKNOWN);
         byte[] heic =
                 SomeFiles.box("ftyp", SomeFiles.latin("heic"), SomeFiles.number(0, 4), SomeFiles.latin("mif1heic"));
-        assertThat(fault(heic)).isEqualTo(FileFault.UNKNOWN);
+        assertThat(fault(heic)).isEqualTo(MediaRefusalReason.UNKNOWN);
     }
 
     @Test
@@ -134,16 +134,16 @@ class FileFormatCheckTest {
 
     @Test
     void soundAloneIsNoVideo() {
-        assertThat(fault(SomeFiles.mp4("soun", new byte[0]))).isEqualTo(FileFault.UNKNOWN);
-        assertThat(fault(SomeFiles.webm("webm", 2, false))).isEqualTo(FileFault.UNKNOWN);
+        assertThat(fault(SomeFiles.mp4("soun", new byte[0]))).isEqualTo(MediaRefusalReason.UNKNOWN);
+        assertThat(fault(SomeFiles.webm("webm", 2, false))).isEqualTo(MediaRefusalReason.UNKNOWN);
     }
 
     @Test
     void aVideoThatSaysWhereItWasFilmedIsNotTaken() {
         byte[] place = SomeFiles.box("\u00A9xyz", SomeFiles.latin("\0\u0012\u0015\u00C7+53.5510+009.9936/"));
-        assertThat(fault(SomeFiles.mp4("vide", SomeFiles.box("udta", place)))).isEqualTo(FileFault.PLACE);
+        assertThat(fault(SomeFiles.mp4("vide", SomeFiles.box("udta", place)))).isEqualTo(MediaRefusalReason.PLACE);
         byte[] key = SomeFiles.box("meta", SomeFiles.latin("....mdtacom.apple.quicktime.location.ISO6709...."));
-        assertThat(fault(SomeFiles.mp4("vide", key))).isEqualTo(FileFault.PLACE);
+        assertThat(fault(SomeFiles.mp4("vide", key))).isEqualTo(MediaRefusalReason.PLACE);
         assertThat(look(SomeFiles.mp4("vide", SomeFiles.box("udta", SomeFiles.box("name", SomeFiles.latin("Demo"))))))
                 .isEqualTo(new Whole(MediaKind.MP4));
     }
@@ -156,12 +156,12 @@ class FileFormatCheckTest {
         }
         byte[] xmp = SomeFiles.latin("................<x exif:GPSLatitude='53,33N'/>");
         assertThat(fault(SomeFiles.join(SomeFiles.mp4(), SomeFiles.box("uuid", xmp))))
-                .isEqualTo(FileFault.PLACE);
+                .isEqualTo(MediaRefusalReason.PLACE);
         for (byte[] place : List.of(
                 SomeFiles.box("gps ", new byte[16]),
                 SomeFiles.box("udta", SomeFiles.box("XMP_", xmp)),
                 SomeFiles.box("stbl", SomeFiles.box("stsd", new byte[8], SomeFiles.box("gpmd"))))) {
-            assertThat(fault(SomeFiles.mp4("vide", place))).isEqualTo(FileFault.PLACE);
+            assertThat(fault(SomeFiles.mp4("vide", place))).isEqualTo(MediaRefusalReason.PLACE);
         }
     }
 
@@ -171,11 +171,11 @@ class FileFormatCheckTest {
         int hdlr = new String(whole, StandardCharsets.ISO_8859_1).indexOf("hdlr") - 4;
         byte[] broken = whole.clone();
         broken[hdlr + 1] = 1;
-        assertThat(fault(broken)).isEqualTo(FileFault.DAMAGED);
+        assertThat(fault(broken)).isEqualTo(MediaRefusalReason.DAMAGED);
         byte[] endless = whole.clone();
         int data = new String(whole, StandardCharsets.ISO_8859_1).indexOf("mdat") - 4;
         Arrays.fill(endless, data, data + 4, (byte) 0);
-        assertThat(fault(endless)).as("a box that ends wherever the file does").isEqualTo(FileFault.DAMAGED);
+        assertThat(fault(endless)).as("a box that ends wherever the file does").isEqualTo(MediaRefusalReason.DAMAGED);
     }
 
     @Test
@@ -186,7 +186,7 @@ class FileFormatCheckTest {
                     document -> document.getDocumentCatalog().setOpenAction(new PDActionJavaScript("app.alert(1)")));
             boolean plain = new String(script, StandardCharsets.ISO_8859_1).contains("/JavaScript");
             assertThat(plain).as("PDFBox packs it when it may").isEqualTo(!packed);
-            assertThat(fault(script)).isEqualTo(FileFault.ACTIVE);
+            assertThat(fault(script)).isEqualTo(MediaRefusalReason.ACTIVE);
         }
         String escaped = new String(
                         SomeFiles.pdf(
@@ -198,12 +198,12 @@ class FileFormatCheckTest {
         // corrects the place of the table, which moved by a few bytes, so that only the names matter
         String table = String.valueOf(escaped.lastIndexOf("\nxref") + 1);
         assertThat(fault(SomeFiles.latin(escaped.replaceFirst("startxref\\s+[0-9]+", "startxref\n" + table))))
-                .isEqualTo(FileFault.ACTIVE);
+                .isEqualTo(MediaRefusalReason.ACTIVE);
     }
 
     @Test
     void aDocumentThatCarriesAnotherFileIsNotTaken() {
-        assertThat(fault(SomeFiles.pdf(true, FileFormatCheckTest::attach))).isEqualTo(FileFault.ACTIVE);
+        assertThat(fault(SomeFiles.pdf(true, FileFormatCheckTest::attach))).isEqualTo(MediaRefusalReason.ACTIVE);
     }
 
     private static void attach(PDDocument document) {
@@ -232,7 +232,7 @@ class FileFormatCheckTest {
                     throw new UncheckedIOException(e);
                 }
             });
-            assertThat(fault(locked)).isEqualTo(FileFault.LOCKED);
+            assertThat(fault(locked)).isEqualTo(MediaRefusalReason.LOCKED);
         }
     }
 
@@ -255,16 +255,16 @@ class FileFormatCheckTest {
                 SomeFiles.latin(head),
                 packed.toByteArray(),
                 SomeFiles.latin(tail + "xref\n0 1\ntrailer\n<<>>\nstartxref\n" + table + "\n%%EOF\n"));
-        assertThat(fault(bomb)).isEqualTo(FileFault.DAMAGED);
+        assertThat(fault(bomb)).isEqualTo(MediaRefusalReason.DAMAGED);
     }
 
     @Test
     void aFileOfMoreBytesThanItsKindMayHaveIsTooLarge() {
         byte[] large = Arrays.copyOf(SomeFiles.pdf(), (int) MediaKind.PDF.bytesMax() + 1);
-        assertThat(fault(large)).isEqualTo(FileFault.TOO_LARGE);
+        assertThat(fault(large)).isEqualTo(MediaRefusalReason.TOO_LARGE);
     }
 
-    private FileFault fault(byte[] content) {
+    private MediaRefusalReason fault(byte[] content) {
         FileFormatCheck found = look(content);
         assertThat(found).isInstanceOf(Faulty.class);
         return ((Faulty) found).fault();

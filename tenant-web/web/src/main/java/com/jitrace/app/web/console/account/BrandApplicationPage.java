@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.account;
 import com.jitrace.app.governance.BrandApplicationForm;
 import com.jitrace.app.governance.BrandApplicationService;
 import com.jitrace.app.governance.customer.LicencePlan;
-import com.jitrace.app.governance.customer.PublicLicenceService;
+import com.jitrace.app.governance.customer.PublicLicenceUsageService;
 import com.jitrace.app.organisation.domainvalidation.DomainName;
 import com.jitrace.app.organisation.mail.MailRecipient;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -53,7 +53,7 @@ public class BrandApplicationPage {
     private String mail = "";
     private long codes = 10_000;
     private List<LicencePlan> plans = List.of();
-    private final PublicLicenceService publicLicenceService;
+    private final PublicLicenceUsageService publicLicenceUsageService;
 
     @Inject
     BrandApplicationPage(
@@ -61,8 +61,8 @@ public class BrandApplicationPage {
             AnonymousRateLimits rateLimits,
             ConsolePageContext consolePageContext,
             ChainHttpApi chain,
-            PublicLicenceService publicLicenceService) {
-        this.publicLicenceService = publicLicenceService;
+            PublicLicenceUsageService publicLicenceUsageService) {
+        this.publicLicenceUsageService = publicLicenceUsageService;
         this.chain = chain;
         this.brandApplicationService = brandApplicationService;
         this.rateLimits = rateLimits;
@@ -71,7 +71,7 @@ public class BrandApplicationPage {
 
     @PostConstruct
     void load() {
-        plans = publicLicenceService.plans();
+        plans = publicLicenceUsageService.plans();
         plans.stream()
                 .filter(plan -> plan.id().equals(consolePageContext.parameter("plan")))
                 .forEach(plan -> codes = plan.codes());

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLogService;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.list.RowSource;
+import com.jitrace.app.web.console.list.DatabasePagedListSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -37,7 +37,7 @@ public class SecurityLogPage {
                 .toList();
     }
 
-    public RowSource<SecurityEvent> lines() {
+    public DatabasePagedListSource<SecurityEvent> lines() {
         return query -> securityLogService.page(pageAddress.text("state"), query);
     }
 

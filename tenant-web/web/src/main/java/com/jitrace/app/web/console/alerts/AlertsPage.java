@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.web.console.insight.FilterOption;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.list.RowSource;
+import com.jitrace.app.web.console.list.DatabasePagedListSource;
 import com.jitrace.app.web.security.WebSettings;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -84,7 +84,7 @@ public class AlertsPage {
         this.consolePageContext = consolePageContext;
     }
 
-    public RowSource<AlertLine> rows() {
+    public DatabasePagedListSource<AlertLine> rows() {
         return query -> alertQueries.page(filter(), query).map(this::line);
     }
 

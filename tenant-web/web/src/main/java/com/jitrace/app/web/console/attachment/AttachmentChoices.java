@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.attachment;
 
 import com.jitrace.app.supply.attachment.AttachmentAccess;
 import com.jitrace.app.supply.attachment.AttachmentReader;
-import com.jitrace.app.supply.attachment.AttachmentScope;
+import com.jitrace.app.supply.attachment.AttachmentTargetBrand;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class AttachmentChoices {
-    private @Nullable List<AttachmentScope> scopes;
+    private @Nullable List<AttachmentTargetBrand> scopes;
 
     private final AttachmentAccess access;
     private final AttachmentReader attachmentReader;
@@ -37,7 +37,7 @@ public class AttachmentChoices {
         this.consolePageContext = consolePageContext;
     }
 
-    public List<AttachmentScope> scopes() {
+    public List<AttachmentTargetBrand> scopes() {
         if (scopes == null) {
             scopes = access.scopes();
         }
@@ -45,7 +45,7 @@ public class AttachmentChoices {
     }
 
     /** The one that the address names, or else the first. */
-    private Optional<AttachmentScope> chosen() {
+    private Optional<AttachmentTargetBrand> chosen() {
         return scopes().stream()
                 .filter(scope -> scope.party().id().equals(pageAddress.text("party")))
                 .findFirst()
@@ -62,7 +62,7 @@ public class AttachmentChoices {
     }
 
     public boolean isOwn() {
-        return chosen().filter(AttachmentScope::isOwn).isPresent();
+        return chosen().filter(AttachmentTargetBrand::isOwn).isPresent();
     }
 
     /** None of several is chosen at first, because a file of the wrong kind may become public. */

@@ -7,7 +7,7 @@ import com.jitrace.app.supply.attachment.AttachmentService;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.web.console.input.UploadedFormFile;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
-import com.jitrace.app.web.console.list.RowSource;
+import com.jitrace.app.web.console.list.DatabasePagedListSource;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -47,7 +47,7 @@ public class AttachmentsPage {
         form.setCodes(choices.code());
     }
 
-    public RowSource<AttachmentRow> rows() {
+    public DatabasePagedListSource<AttachmentRow> rows() {
         String party = choices.party();
         return query -> attachmentReader.page(party, query);
     }

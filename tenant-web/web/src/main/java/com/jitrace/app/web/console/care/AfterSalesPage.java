@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.care;
 
 import com.jitrace.app.consumer.service.AfterSalesRefusal;
 import com.jitrace.app.consumer.service.WarrantyService;
-import com.jitrace.app.consumer.service.WorkshopService;
+import com.jitrace.app.consumer.service.WorkshopAppointmentService;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class AfterSalesPage {
     private final WarrantyService warrantyService;
-    private final WorkshopService workshopService;
+    private final WorkshopAppointmentService workshopAppointmentService;
     private final ConsolePageContext consolePageContext;
     private @Nullable List<WarrantyService.OfferedWarranty> warranties;
-    private @Nullable List<WorkshopService.WorkshopChoice> partners;
+    private @Nullable List<WorkshopAppointmentService.WorkshopChoice> partners;
     private String product = "";
     private String months = "";
     private String terms = "";
@@ -27,9 +27,11 @@ public class AfterSalesPage {
 
     @Inject
     AfterSalesPage(
-            WarrantyService warrantyService, WorkshopService workshopService, ConsolePageContext consolePageContext) {
+            WarrantyService warrantyService,
+            WorkshopAppointmentService workshopAppointmentService,
+            ConsolePageContext consolePageContext) {
         this.warrantyService = warrantyService;
-        this.workshopService = workshopService;
+        this.workshopAppointmentService = workshopAppointmentService;
         this.consolePageContext = consolePageContext;
     }
 
@@ -40,16 +42,16 @@ public class AfterSalesPage {
         return warranties;
     }
 
-    public List<WorkshopService.WorkshopChoice> partners() {
+    public List<WorkshopAppointmentService.WorkshopChoice> partners() {
         if (partners == null) {
-            partners = workshopService.all();
+            partners = workshopAppointmentService.all();
         }
         return partners;
     }
 
-    public List<WorkshopService.WorkshopChoice> workshops() {
+    public List<WorkshopAppointmentService.WorkshopChoice> workshops() {
         return partners().stream()
-                .filter(WorkshopService.WorkshopChoice::appointed)
+                .filter(WorkshopAppointmentService.WorkshopChoice::appointed)
                 .toList();
     }
 
@@ -62,11 +64,11 @@ public class AfterSalesPage {
     }
 
     public @Nullable String appoint() {
-        return told(workshopService.appoint(partner), "aftersales.appointed");
+        return told(workshopAppointmentService.appoint(partner), "aftersales.appointed");
     }
 
     public @Nullable String dismiss(String party) {
-        return told(workshopService.dismiss(party), "aftersales.dismissed");
+        return told(workshopAppointmentService.dismiss(party), "aftersales.dismissed");
     }
 
     private @Nullable String told(Optional<AfterSalesRefusal> refusal, String done) {

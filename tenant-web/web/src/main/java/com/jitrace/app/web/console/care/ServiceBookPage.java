@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.care;
 
 import com.jitrace.app.consumer.service.AfterSalesRefusal;
-import com.jitrace.app.consumer.service.ReplacementRecorder;
+import com.jitrace.app.consumer.service.ItemServiceBookEntry;
+import com.jitrace.app.consumer.service.PartReplacementEntryWriter;
 import com.jitrace.app.consumer.service.ServiceBookService;
 import com.jitrace.app.consumer.service.ServiceBookViewService;
-import com.jitrace.app.consumer.service.ServiceEntry;
 import com.jitrace.app.consumer.service.Warranty;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictWording;
@@ -39,7 +39,7 @@ public class ServiceBookPage {
             String warranty,
             Map<String, PartSource> newParts) {
         /** Who made and supplied the part that an entry has put in, or "". */
-        public String sourceOf(ServiceEntry entry, Texts texts) {
+        public String sourceOf(ItemServiceBookEntry entry, Texts texts) {
             return Optional.ofNullable(newParts.get(entry.id()))
                     .map(source -> source.label() + " · " + source.in(texts))
                     .orElse("");
@@ -56,9 +56,9 @@ public class ServiceBookPage {
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
     private final Clock clock;
-    private final ReplacementRecorder replacements;
+    private final PartReplacementEntryWriter partReplacementEntryWriter;
     private @Nullable List<ShownBook> opened;
-    private String kind = ServiceEntry.ServiceKind.MAINTENANCE.name();
+    private String kind = ItemServiceBookEntry.ServiceKind.MAINTENANCE.name();
     private String day = "";
     private String words = "";
 
@@ -69,8 +69,8 @@ public class ServiceBookPage {
             PageAddress pageAddress,
             ConsolePageContext consolePageContext,
             Clock clock,
-            ReplacementRecorder replacements) {
-        this.replacements = replacements;
+            PartReplacementEntryWriter partReplacementEntryWriter) {
+        this.partReplacementEntryWriter = partReplacementEntryWriter;
         this.serviceBookService = serviceBookService;
         this.serviceBookViewService = serviceBookViewService;
         this.pageAddress = pageAddress;
@@ -110,7 +110,7 @@ public class ServiceBookPage {
                 care.warranty()
                         .map(warranty -> sentence(warranty, wording))
                         .orElseGet(() -> consolePageContext.say("service.no-warranty")),
-                replacements.sourcesOfNewParts(book));
+                partReplacementEntryWriter.sourcesOfNewParts(book));
     }
 
     private String sentence(Warranty warranty, VerdictWording wording) {
@@ -124,7 +124,9 @@ public class ServiceBookPage {
     }
 
     public List<String> kinds() {
-        return Stream.of(ServiceEntry.ServiceKind.values()).map(Enum::name).toList();
+        return Stream.of(ItemServiceBookEntry.ServiceKind.values())
+                .map(Enum::name)
+                .toList();
     }
 
     public @Nullable String write() {
@@ -135,7 +137,8 @@ public class ServiceBookPage {
             return consolePageContext.refuseAt("day", consolePageContext.say(AfterSalesRefusal.DAY.textKey()));
         }
         return told(
-                serviceBookService.write(pageAddress.text("code"), ServiceEntry.ServiceKind.valueOf(kind), when, words),
+                serviceBookService.write(
+                        pageAddress.text("code"), ItemServiceBookEntry.ServiceKind.valueOf(kind), when, words),
                 "service.written");
     }
 

@@ -4,8 +4,8 @@ import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertWording;
+import com.jitrace.app.channel.casefacts.AlertCaseItems;
 import com.jitrace.app.channel.casefacts.CaseFactQueries;
-import com.jitrace.app.channel.casefacts.CaseItems;
 import com.jitrace.app.channel.casefacts.DailyCheckCount;
 import com.jitrace.app.channel.casework.CaseFile;
 import com.jitrace.app.channel.casework.CaseStepResult;
@@ -13,15 +13,15 @@ import com.jitrace.app.channel.casework.CaseTimelineEntry;
 import com.jitrace.app.channel.casework.CaseViewService;
 import com.jitrace.app.channel.evidence.EvidencePdfOptions;
 import com.jitrace.app.consumer.report.ProblemReport;
-import com.jitrace.app.consumer.report.ReportStatus;
+import com.jitrace.app.consumer.report.ProblemReportStatus;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
+import com.jitrace.app.web.console.list.DatabasePagedListSource;
 import com.jitrace.app.web.console.list.ListUrlState;
-import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -39,7 +39,7 @@ public class AlertCasePage {
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
     private @Nullable Optional<CaseFile> file;
-    private @Nullable CaseItems items;
+    private @Nullable AlertCaseItems items;
     private @Nullable String territory;
     private @Nullable List<DailyCheckCount> checks;
     private @Nullable ListRows<ProblemReport> reports;
@@ -119,7 +119,7 @@ public class AlertCasePage {
         return tabs().contains(pageAddress.text("tab")) ? pageAddress.text("tab") : tabs().getFirst();
     }
 
-    public CaseItems items() {
+    public AlertCaseItems items() {
         if (items == null) {
             items = caseViewService.of(id(), CaseFactQueries::items).orElseThrow();
         }
@@ -142,7 +142,7 @@ public class AlertCasePage {
         return territory;
     }
 
-    public RowSource<ProblemReport> reportRows() {
+    public DatabasePagedListSource<ProblemReport> reportRows() {
         return query -> caseViewService.page(id(), query).orElseThrow();
     }
 
@@ -162,7 +162,7 @@ public class AlertCasePage {
 
     public boolean hasOpenReports() {
         return reports().total() > ListQuery.PAGE_ROWS_MAX
-                || reports().rows().stream().anyMatch(report -> report.status() != ReportStatus.CLOSED);
+                || reports().rows().stream().anyMatch(report -> report.status() != ProblemReportStatus.CLOSED);
     }
 
     public String place(ProblemReport report) {

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.cases;
 import com.jitrace.app.channel.casework.CaseDecision;
 import com.jitrace.app.channel.casework.CaseDecisionService;
 import com.jitrace.app.channel.casework.CaseStepResult;
-import com.jitrace.app.channel.question.PartnerQuestionService;
+import com.jitrace.app.channel.question.AlertPartnerQuestionService;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class CaseDecisionBean {
     private final CaseDecisionService caseDecisionService;
-    private final PartnerQuestionService partnerQuestionService;
+    private final AlertPartnerQuestionService alertPartnerQuestionService;
     private final AlertCasePage alertCasePage;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
@@ -30,12 +30,12 @@ public class CaseDecisionBean {
     @Inject
     CaseDecisionBean(
             CaseDecisionService caseDecisionService,
-            PartnerQuestionService partnerQuestionService,
+            AlertPartnerQuestionService alertPartnerQuestionService,
             AlertCasePage alertCasePage,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext) {
         this.caseDecisionService = caseDecisionService;
-        this.partnerQuestionService = partnerQuestionService;
+        this.alertPartnerQuestionService = alertPartnerQuestionService;
         this.alertCasePage = alertCasePage;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
@@ -67,7 +67,7 @@ public class CaseDecisionBean {
 
     public @Nullable String ask() {
         return alertCasePage.after(
-                partnerQuestionService.ask(
+                alertPartnerQuestionService.ask(
                         alertCasePage.id(),
                         question,
                         !pageAddress.text("with-items").isEmpty()),

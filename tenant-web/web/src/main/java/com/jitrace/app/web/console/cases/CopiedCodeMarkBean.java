@@ -4,7 +4,7 @@ import com.jitrace.app.channel.alert.AlertWording;
 import com.jitrace.app.channel.casefacts.DailyCheckCount;
 import com.jitrace.app.channel.casework.CaseDecisionService;
 import com.jitrace.app.channel.casework.CaseStepResult;
-import com.jitrace.app.channel.casework.CodeCheckViewService;
+import com.jitrace.app.channel.casework.CodeCheckHistoryViewService;
 import com.jitrace.app.consumer.scananalysis.CodeCopyMark;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -24,33 +24,33 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class CopiedCodeMarkBean {
-    private final CodeCheckViewService codeCheckViewService;
+    private final CodeCheckHistoryViewService codeCheckHistoryViewService;
     private final CaseDecisionService caseDecisionService;
     private final CurrentUser user;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
-    private @Nullable Optional<CodeCheckViewService.CodeChecks> code;
+    private @Nullable Optional<CodeCheckHistoryViewService.CodeChecks> code;
     private String reason = "";
 
     @Inject
     CopiedCodeMarkBean(
-            CodeCheckViewService codeCheckViewService,
+            CodeCheckHistoryViewService codeCheckHistoryViewService,
             CaseDecisionService caseDecisionService,
             CurrentUser user,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext) {
-        this.codeCheckViewService = codeCheckViewService;
+        this.codeCheckHistoryViewService = codeCheckHistoryViewService;
         this.caseDecisionService = caseDecisionService;
         this.user = user;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
     }
 
-    private Optional<CodeCheckViewService.CodeChecks> found() {
+    private Optional<CodeCheckHistoryViewService.CodeChecks> found() {
         if (code == null) {
             SignedInUser who = user.required();
             code = who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER)
-                    ? codeCheckViewService.find(pageAddress.text("code"))
+                    ? codeCheckHistoryViewService.find(pageAddress.text("code"))
                     : Optional.empty();
         }
         return code;

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.translation.PhraseTranslationService;
 import com.jitrace.app.goods.translation.TranslatedBrandText;
 import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.list.RowSource;
+import com.jitrace.app.web.console.list.DatabasePagedListSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -33,7 +33,7 @@ public class BrandTranslationsBean {
         this.pageAddress = pageAddress;
     }
 
-    public RowSource<TranslatedBrandText> rows() {
+    public DatabasePagedListSource<TranslatedBrandText> rows() {
         return phraseTranslationService::page;
     }
 

@@ -32,18 +32,18 @@ public class ProductFilesBean implements Serializable {
     @Inject
     private PartFilesBean part;
 
-    private final List<ProductFileRow> rows = new ArrayList<>();
+    private final List<ProductMediaFormRow> rows = new ArrayList<>();
     private String title = "";
     private boolean published;
     private String language = "en";
     private transient @Nullable UploadedFormFile file;
 
     void show(List<ProductMediaLink> media) {
-        media.forEach(one -> rows.add(ProductFileRow.of(one)));
+        media.forEach(one -> rows.add(ProductMediaFormRow.of(one)));
     }
 
     List<ProductForm.Media> drafts() {
-        return rows.stream().map(ProductFileRow::draft).toList();
+        return rows.stream().map(ProductMediaFormRow::draft).toList();
     }
 
     /** Uploads the chosen file. */
@@ -90,7 +90,7 @@ public class ProductFilesBean implements Serializable {
         if (rows.stream().anyMatch(row -> row.getHash().equals(taken.hash()))) {
             return consolePageContext.say("product.file-twice");
         }
-        rows.add(ProductFileRow.of(taken, title.strip(), language.strip()));
+        rows.add(ProductMediaFormRow.of(taken, title.strip(), language.strip()));
         title = "";
         return "";
     }
@@ -107,7 +107,7 @@ public class ProductFilesBean implements Serializable {
         rows.removeIf(row -> row.getHash().equals(hash));
     }
 
-    public List<ProductFileRow> getRows() {
+    public List<ProductMediaFormRow> getRows() {
         return rows;
     }
 

@@ -1,19 +1,19 @@
 package com.jitrace.app.web.console.catalogue;
 
-import com.jitrace.app.goods.catalogue.BrandLink;
 import com.jitrace.app.goods.catalogue.ProductForm;
+import com.jitrace.app.goods.catalogue.ProductWebLink;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
 /** A row for an additional link in the product form. */
 public class ProductLinkRow implements Serializable {
     private static final long serialVersionUID = 1L;
-    private String type = BrandLink.TYPES.get(0);
+    private String type = ProductWebLink.TYPES.get(0);
     private String language = "en";
     private String title = "";
     private String address = "";
 
-    static ProductLinkRow of(BrandLink link) {
+    static ProductLinkRow of(ProductWebLink link) {
         ProductLinkRow row = new ProductLinkRow();
         row.type = link.type();
         row.language = link.language();

@@ -1,7 +1,6 @@
 package com.jitrace.app.web.console.catalogue;
 
 import com.jitrace.app.extension.LabelledValue;
-import com.jitrace.app.goods.catalogue.BrandLink;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
@@ -12,6 +11,7 @@ import com.jitrace.app.goods.catalogue.ProductForm;
 import com.jitrace.app.goods.catalogue.ProductPackFields;
 import com.jitrace.app.goods.catalogue.ProductService;
 import com.jitrace.app.goods.catalogue.ProductTexts;
+import com.jitrace.app.goods.catalogue.ProductWebLink;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.Language;
@@ -74,9 +74,9 @@ public class ProductPage implements Serializable {
     private String description = "";
     private String signs = "";
     private Map<String, @Nullable String> attributes = new TreeMap<>();
-    private List<VendorRow> vendors = new ArrayList<>();
+    private List<ProductVendorFormRow> vendors = new ArrayList<>();
     private List<ProductLinkRow> links = new ArrayList<>();
-    private List<TranslationRow> translations = TranslationRow.of(Map.of());
+    private List<ProductTranslationFormRow> translations = ProductTranslationFormRow.of(Map.of());
 
     /** The GTIN of the draft in the form, or "". */
     private String drafted = "";
@@ -115,20 +115,20 @@ public class ProductPage implements Serializable {
     }
 
     private void show(ProductData sheet) {
-        translations = TranslationRow.of(sheet.translations());
+        translations = ProductTranslationFormRow.of(sheet.translations());
         name = sheet.name();
         description = sheet.description();
         signs = String.join("\n", sheet.signs());
         attributes = new TreeMap<>(sheet.attributes());
         pictures.show(sheet.pictures());
-        sheet.vendors().forEach(vendor -> vendors.add(VendorRow.of(vendor)));
+        sheet.vendors().forEach(vendor -> vendors.add(ProductVendorFormRow.of(vendor)));
         sheet.links().forEach(link -> links.add(ProductLinkRow.of(link)));
         files.show(sheet.media());
     }
 
     public void addVendor() {
         for (int i = 0; i < EMPTY_VENDORS && vendors.size() < ProductData.VENDORS_MAX; i++) {
-            vendors.add(new VendorRow());
+            vendors.add(new ProductVendorFormRow());
         }
     }
 
@@ -136,7 +136,7 @@ public class ProductPage implements Serializable {
         Language.ofTag(tag)
                 .filter(language ->
                         translations.stream().noneMatch(row -> row.getLanguage().equals(language)))
-                .ifPresent(language -> translations.add(new TranslationRow(language, ProductTexts.NONE)));
+                .ifPresent(language -> translations.add(new ProductTranslationFormRow(language, ProductTexts.NONE)));
     }
 
     public void addLink() {
@@ -147,7 +147,7 @@ public class ProductPage implements Serializable {
 
     /** Link types of the GS1 Web vocabulary, by their names in this language. */
     public List<TypeChoice> linkTypes() {
-        return BrandLink.TYPES.stream()
+        return ProductWebLink.TYPES.stream()
                 .map(type -> new TypeChoice(type, consolePageContext.say("link.type." + type)))
                 .toList();
     }
@@ -196,13 +196,13 @@ public class ProductPage implements Serializable {
                 filled(),
                 pictures.getHashes(),
                 signs.lines().toList(),
-                vendors.stream().map(VendorRow::draft).toList(),
+                vendors.stream().map(ProductVendorFormRow::draft).toList(),
                 links.stream().map(ProductLinkRow::draft).toList(),
                 files.drafts());
         ProductService.Import outcome = use.apply(
                 draft,
                 translations.stream()
-                        .collect(Collectors.toMap(row -> row.getLanguage().tag(), TranslationRow::words)));
+                        .collect(Collectors.toMap(row -> row.getLanguage().tag(), ProductTranslationFormRow::words)));
         if (outcome instanceof ProductService.Faulty faulty) {
             faulty.problems()
                     .forEach(problem -> consolePageContext.refuseAt(field(problem.field()), sentence(problem)));
@@ -290,11 +290,11 @@ public class ProductPage implements Serializable {
         return drafted;
     }
 
-    public List<TranslationRow> getTranslations() {
+    public List<ProductTranslationFormRow> getTranslations() {
         return translations;
     }
 
-    public List<VendorRow> getVendors() {
+    public List<ProductVendorFormRow> getVendors() {
         return vendors;
     }
 

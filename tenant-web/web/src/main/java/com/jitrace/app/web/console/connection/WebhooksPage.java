@@ -8,7 +8,7 @@ import com.jitrace.app.exchange.webhook.WebhookLogService;
 import com.jitrace.app.exchange.webhook.WebhookResendService;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.list.RowSource;
+import com.jitrace.app.web.console.list.DatabasePagedListSource;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -70,7 +70,7 @@ public class WebhooksPage {
                 : rows().stream().map(WebhookLogService.Listed::webhook).toList();
     }
 
-    public RowSource<WebhookLogEntry> log() {
+    public DatabasePagedListSource<WebhookLogEntry> log() {
         return query -> webhookLogService.log(
                 pageAddress.text("id"),
                 Stream.of(WebhookLogEntry.State.values())

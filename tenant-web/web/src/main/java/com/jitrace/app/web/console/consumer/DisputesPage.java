@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.consumer;
 
 import com.jitrace.app.consumer.dispute.DisputeAction;
 import com.jitrace.app.consumer.dispute.DisputeDecisionService;
-import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.ownership.OwnerRequestRefusalReason;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictWording;
@@ -121,7 +121,7 @@ public class DisputesPage implements TodoSource {
     private @Nullable String told(OwnerRequestResult<?> answer, String done) {
         return answer instanceof OwnerRequestResult.Refused<?> refused
                 ? consolePageContext.refuse(consolePageContext.say(
-                        refused.reason() == OwnerRefusal.NO_OWNER
+                        refused.reason() == OwnerRequestRefusalReason.NO_OWNER
                                 ? "disputes.no-owner"
                                 : "m.refused." + refused.reason()))
                 : consolePageContext.go("disputes", done);

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.consumer;
 
 import com.jitrace.app.consumer.ownership.OwnerKeyRecoveryCase;
 import com.jitrace.app.consumer.ownership.OwnerKeyRecoveryDecisionService;
-import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.ownership.OwnerRequestRefusalReason;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictWording;
@@ -80,7 +80,7 @@ public class OwnerKeyRecoveriesPage implements TodoSource {
             case OwnerRequestResult.Granted<OwnerKeyRecoveryCase.Stage> granted ->
                 consolePageContext.go("recoveries", "recoveries." + granted.value());
             case OwnerRequestResult.Refused<OwnerKeyRecoveryCase.Stage> first
-            when first.reason() == OwnerRefusal.SECOND_OPERATOR ->
+            when first.reason() == OwnerRequestRefusalReason.SECOND_OPERATOR ->
                 consolePageContext.go("recoveries", "m.refused." + first.reason());
             case OwnerRequestResult.Refused<OwnerKeyRecoveryCase.Stage> refused ->
                 consolePageContext.refuse(consolePageContext.say("m.refused." + refused.reason()));

@@ -1,17 +1,17 @@
 package com.jitrace.app.web.console.consumer;
 
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportFilter;
 import com.jitrace.app.consumer.report.ProblemReportHandlingService;
-import com.jitrace.app.consumer.report.ReportFilter;
-import com.jitrace.app.consumer.report.ReportKind;
-import com.jitrace.app.consumer.report.ReportStatus;
+import com.jitrace.app.consumer.report.ProblemReportKind;
+import com.jitrace.app.consumer.report.ProblemReportStatus;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.console.insight.FilterOption;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.list.RowSource;
+import com.jitrace.app.web.console.list.DatabasePagedListSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -61,12 +61,12 @@ public class ProblemReportsPage {
             String colour,
             boolean closed) {}
 
-    public RowSource<Row> rows() {
+    public DatabasePagedListSource<Row> rows() {
         return query -> problemReportHandlingService.page(filter(), query).map(this::row);
     }
 
-    private ReportFilter filter() {
-        return new ReportFilter(
+    private ProblemReportFilter filter() {
+        return new ProblemReportFilter(
                 pageAddress.text("state"),
                 pageAddress.text("kind"),
                 pageAddress.text("product"),
@@ -74,13 +74,13 @@ public class ProblemReportsPage {
     }
 
     public List<FilterOption> statuses() {
-        return Stream.of(ReportStatus.values())
+        return Stream.of(ProblemReportStatus.values())
                 .map(one -> new FilterOption(one.name(), consolePageContext.say("report.status." + one)))
                 .toList();
     }
 
     public List<FilterOption> kinds() {
-        return Stream.of(ReportKind.values())
+        return Stream.of(ProblemReportKind.values())
                 .map(one -> new FilterOption(one.name(), consolePageContext.say("reports.kind." + one)))
                 .toList();
     }
@@ -129,7 +129,7 @@ public class ProblemReportsPage {
                 report.reportedAt(),
                 consolePageContext.say("report.status." + report.status()),
                 colour,
-                report.status() == ReportStatus.CLOSED);
+                report.status() == ProblemReportStatus.CLOSED);
     }
 
     private Optional<ProblemReport> chosen() {
@@ -192,14 +192,14 @@ public class ProblemReportsPage {
 
     /** Marks the report as being handled, which the consumer can see. */
     public @Nullable String look() {
-        return become(ReportStatus.OPEN, "reports.looked");
+        return become(ProblemReportStatus.OPEN, "reports.looked");
     }
 
     /** Closes the report; the consumer can see the answer, and the contact data are deleted. */
     public @Nullable String close() {
         return getAnswer().isBlank()
                 ? consolePageContext.refuse(consolePageContext.say("reports.no-answer"))
-                : become(ReportStatus.CLOSED, "reports.closed");
+                : become(ProblemReportStatus.CLOSED, "reports.closed");
     }
 
     public boolean isErasable() {
@@ -213,7 +213,7 @@ public class ProblemReportsPage {
                 : consolePageContext.refuse(consolePageContext.say("error.409.text"));
     }
 
-    private @Nullable String become(ReportStatus status, String told) {
+    private @Nullable String become(ProblemReportStatus status, String told) {
         return problemReportHandlingService.answer(getId(), status, getAnswer())
                 ? consolePageContext.go("reports", told)
                 : consolePageContext.refuse(consolePageContext.say(

@@ -2,9 +2,9 @@ package com.jitrace.app.web.console.customer;
 
 import com.jitrace.app.governance.ProposalService;
 import com.jitrace.app.governance.customer.CustomerSuspensionService;
-import com.jitrace.app.governance.customer.LicenceDecisionService;
 import com.jitrace.app.governance.customer.LicencePlan;
 import com.jitrace.app.governance.customer.LicencePlanService;
+import com.jitrace.app.governance.customer.LicenceRequestDecisionService;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -19,7 +19,7 @@ public class CustomerBean {
     private @Nullable String plan;
     private String reason = "";
     private final SelectedCustomer selectedCustomer;
-    private final LicenceDecisionService licenceDecisionService;
+    private final LicenceRequestDecisionService licenceRequestDecisionService;
     private final LicencePlanService licencePlanService;
     private final CustomerSuspensionService customerSuspensionService;
     private final ConsolePageContext consolePageContext;
@@ -27,19 +27,19 @@ public class CustomerBean {
     @Inject
     CustomerBean(
             SelectedCustomer selectedCustomer,
-            LicenceDecisionService licenceDecisionService,
+            LicenceRequestDecisionService licenceRequestDecisionService,
             LicencePlanService licencePlanService,
             CustomerSuspensionService customerSuspensionService,
             ConsolePageContext consolePageContext) {
         this.selectedCustomer = selectedCustomer;
-        this.licenceDecisionService = licenceDecisionService;
+        this.licenceRequestDecisionService = licenceRequestDecisionService;
         this.licencePlanService = licencePlanService;
         this.customerSuspensionService = customerSuspensionService;
         this.consolePageContext = consolePageContext;
     }
 
     public @Nullable String propose() {
-        return switch (licenceDecisionService.propose(selectedCustomer.account())) {
+        return switch (licenceRequestDecisionService.propose(selectedCustomer.account())) {
             case ProposalService.Stands stands -> consolePageContext.go("proposals", "proposals.made");
             case ProposalService.NotTaken not -> consolePageContext.refuse(consolePageContext.say(not.code()));
         };
@@ -47,7 +47,7 @@ public class CustomerBean {
 
     public @Nullable String decline() {
         return selectedCustomer.tell(
-                "customers.declined", licenceDecisionService.decline(selectedCustomer.account(), reason));
+                "customers.declined", licenceRequestDecisionService.decline(selectedCustomer.account(), reason));
     }
 
     public @Nullable String assign() {

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.customer;
 
 import com.jitrace.app.governance.branddomain.BrandDomain;
-import com.jitrace.app.governance.branddomain.DomainSupervisionService;
+import com.jitrace.app.governance.branddomain.OperatorDomainRemovalService;
 import com.jitrace.app.table.FieldFault;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -15,22 +15,22 @@ import org.jspecify.annotations.Nullable;
 public class CustomerDomainsBean {
     private String name = "";
     private final SelectedCustomer selectedCustomer;
-    private final DomainSupervisionService domainSupervisionService;
+    private final OperatorDomainRemovalService operatorDomainRemovalService;
 
     @Inject
-    CustomerDomainsBean(SelectedCustomer selectedCustomer, DomainSupervisionService domainSupervisionService) {
+    CustomerDomainsBean(SelectedCustomer selectedCustomer, OperatorDomainRemovalService operatorDomainRemovalService) {
         this.selectedCustomer = selectedCustomer;
-        this.domainSupervisionService = domainSupervisionService;
+        this.operatorDomainRemovalService = operatorDomainRemovalService;
     }
 
     public List<BrandDomain> all() {
-        return domainSupervisionService.of(selectedCustomer.account());
+        return operatorDomainRemovalService.of(selectedCustomer.account());
     }
 
     public @Nullable String remove() {
         return selectedCustomer.tell(
                 "domain.removed",
-                domainSupervisionService.remove(selectedCustomer.account(), name)
+                operatorDomainRemovalService.remove(selectedCustomer.account(), name)
                         ? List.of()
                         : List.of(FieldFault.of("name", "domain.unknown")));
     }

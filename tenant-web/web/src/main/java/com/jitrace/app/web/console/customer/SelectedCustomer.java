@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.customer;
 
 import com.jitrace.app.governance.customer.CustomerAccount;
 import com.jitrace.app.governance.customer.CustomerAccountService;
-import com.jitrace.app.governance.customer.OpenLicenceRequest;
+import com.jitrace.app.governance.customer.PendingLicenceRequest;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.PageAddress;
@@ -44,7 +44,7 @@ public class SelectedCustomer {
     }
 
     public boolean isProposed() {
-        return account().request().filter(OpenLicenceRequest::proposed).isPresent();
+        return account().request().filter(PendingLicenceRequest::proposed).isPresent();
     }
 
     /** Shows this page again with the message, or with the faults. */

@@ -5,7 +5,7 @@ import com.jitrace.app.goods.catalogue.CatalogueImporter;
 import com.jitrace.app.goods.catalogue.TranslationImporter;
 import com.jitrace.app.goods.fileimport.MovementImporter;
 import com.jitrace.app.goods.packing.PackingLineImporter;
-import com.jitrace.app.goods.printing.WasteImporter;
+import com.jitrace.app.goods.printing.WastedLabelImporter;
 import com.jitrace.app.goods.recording.ImportPlaceOption;
 import com.jitrace.app.organisation.importing.FileImportService;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
@@ -124,7 +124,7 @@ public class FileImportPage {
             case PackingLineImporter.KIND -> "pack";
             case PartRecordImporter.KIND -> "partrecords";
             case SupplierSheetImporter.KIND -> "suppliers";
-            case WasteImporter.KIND -> "printing";
+            case WastedLabelImporter.KIND -> "printing";
             case "" -> "home";
             default -> kind();
         };
@@ -134,8 +134,8 @@ public class FileImportPage {
         return "/console/" + listPage() + ".xhtml"
                 + file().map(file -> file.options()
                                 .text(
-                                        file.kind().equals(WasteImporter.KIND)
-                                                ? WasteImporter.ORDER
+                                        file.kind().equals(WastedLabelImporter.KIND)
+                                                ? WastedLabelImporter.ORDER
                                                 : VoucherImporter.CAMPAIGN))
                         .filter(id -> !id.isEmpty())
                         .map(id -> "?id=" + pageAddress.encoded(id))

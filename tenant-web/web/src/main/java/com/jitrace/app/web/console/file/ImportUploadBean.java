@@ -7,7 +7,7 @@ import com.jitrace.app.goods.media.UploadedZip;
 import com.jitrace.app.goods.media.UploadedZipService;
 import com.jitrace.app.goods.packing.PackingLineImporter;
 import com.jitrace.app.goods.printing.CodeOrderImporter;
-import com.jitrace.app.goods.printing.WasteImporter;
+import com.jitrace.app.goods.printing.WastedLabelImporter;
 import com.jitrace.app.goods.recording.ImportPlaceOption;
 import com.jitrace.app.governance.tier.PartnerImporter;
 import com.jitrace.app.organisation.importing.FileImportService;
@@ -124,7 +124,8 @@ public class ImportUploadBean {
     }
 
     public @Nullable String checkWaste(String printed) throws IOException {
-        return upload(WasteImporter.KIND, WasteImporter.options(consolePageContext.parameter("id"), printed));
+        return upload(
+                WastedLabelImporter.KIND, WastedLabelImporter.options(consolePageContext.parameter("id"), printed));
     }
 
     /** Without a file, the fields {@code quantity-GTIN} are the order. */

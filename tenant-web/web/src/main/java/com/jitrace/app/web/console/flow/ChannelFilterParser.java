@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.flow;
 
-import com.jitrace.app.channel.flow.ChannelFilter;
+import com.jitrace.app.channel.flow.ChannelMapFilter;
 import com.jitrace.app.channel.flow.ChannelTableKind;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -13,12 +13,13 @@ final class ChannelFilterParser {
     private ChannelFilterParser() {}
 
     /** @param parameter gives "" for a missing one */
-    static ChannelFilter filter(UnaryOperator<String> parameter) {
+    static ChannelMapFilter filter(UnaryOperator<String> parameter) {
         int days = OTHER_DAYS.stream()
                 .filter(offered -> offered.toString().equals(parameter.apply("days")))
                 .findFirst()
-                .orElse(ChannelFilter.USUAL_DAYS);
-        return new ChannelFilter(days, parameter.apply("product"), parameter.apply("with"), parameter.apply("place"));
+                .orElse(ChannelMapFilter.USUAL_DAYS);
+        return new ChannelMapFilter(
+                days, parameter.apply("product"), parameter.apply("with"), parameter.apply("place"));
     }
 
     static ChannelTableKind table(UnaryOperator<String> parameter) {

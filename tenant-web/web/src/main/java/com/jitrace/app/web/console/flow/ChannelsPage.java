@@ -1,13 +1,13 @@
 package com.jitrace.app.web.console.flow;
 
-import com.jitrace.app.channel.flow.ChannelFilter;
+import com.jitrace.app.channel.flow.ChannelMapFilter;
 import com.jitrace.app.channel.flow.ChannelViewService;
 import com.jitrace.app.channel.flow.CheckCounts;
-import com.jitrace.app.channel.flow.DailyCheckSum;
+import com.jitrace.app.channel.flow.DailyCheckTotals;
+import com.jitrace.app.channel.flow.OutOfTerritoryGoodsFlow;
 import com.jitrace.app.channel.flow.OutOfTerritoryItems;
 import com.jitrace.app.channel.flow.PartnerDiversionRank;
-import com.jitrace.app.channel.flow.PlaceCheckSum;
-import com.jitrace.app.channel.flow.RegionalGoodsFlow;
+import com.jitrace.app.channel.flow.PlaceCheckTotal;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Language;
@@ -30,10 +30,10 @@ public class ChannelsPage {
 
     /** All that the page shows, read once for a request. */
     private record Sums(
-            List<PlaceCheckSum> places,
-            List<RegionalGoodsFlow> cityFlows,
+            List<PlaceCheckTotal> places,
+            List<OutOfTerritoryGoodsFlow> cityFlows,
             List<PartnerDiversionRank> leaders,
-            List<DailyCheckSum> days,
+            List<DailyCheckTotals> days,
             OutOfTerritoryItems outside,
             Optional<ChannelMap> map,
             boolean oneCountry) {}
@@ -54,14 +54,14 @@ public class ChannelsPage {
 
     private Sums sums() {
         if (sums == null) {
-            ChannelFilter filter = filter();
-            List<PlaceCheckSum> places = channelViewService.places(filter);
-            List<RegionalGoodsFlow> flows = channelViewService.cityFlows(filter);
+            ChannelMapFilter filter = filter();
+            List<PlaceCheckTotal> places = channelViewService.places(filter);
+            List<OutOfTerritoryGoodsFlow> flows = channelViewService.cityFlows(filter);
             long countries = Stream.concat(
-                            places.stream().map(PlaceCheckSum::place),
-                            flows.stream().map(RegionalGoodsFlow::from))
+                            places.stream().map(PlaceCheckTotal::place),
+                            flows.stream().map(OutOfTerritoryGoodsFlow::from))
                     .filter(place -> !place.isEmpty())
-                    .map(MapView::country)
+                    .map(MapViewport::country)
                     .distinct()
                     .count();
             sums = new Sums(
@@ -76,20 +76,21 @@ public class ChannelsPage {
         return sums;
     }
 
-    private ChannelFilter filter() {
+    private ChannelMapFilter filter() {
         return ChannelFilterParser.filter(pageAddress::text);
     }
 
     /** The map of one region shows its cities. */
-    private Optional<ChannelMap> map(ChannelFilter filter, List<PlaceCheckSum> places, List<RegionalGoodsFlow> flows) {
-        List<PlaceCheckSum> cities = Regions.known(filter.place()) ? channelViewService.cities(filter) : List.of();
+    private Optional<ChannelMap> map(
+            ChannelMapFilter filter, List<PlaceCheckTotal> places, List<OutOfTerritoryGoodsFlow> flows) {
+        List<PlaceCheckTotal> cities = Regions.known(filter.place()) ? channelViewService.cities(filter) : List.of();
         return cities.isEmpty()
                 ? MapDrawing.of(places, flows, consolePageContext.text())
                 : MapDrawing.ofRegion(filter.place(), cities, flows, consolePageContext.text());
     }
 
     public CheckCounts checks() {
-        return sums().days().stream().map(DailyCheckSum::checks).reduce(CheckCounts.NONE, CheckCounts::plus);
+        return sums().days().stream().map(DailyCheckTotals::checks).reduce(CheckCounts.NONE, CheckCounts::plus);
     }
 
     public OutOfTerritoryItems outside() {

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.flow;
 
 import com.jitrace.app.channel.flow.CheckCounts;
+import com.jitrace.app.channel.flow.OutOfTerritoryGoodsFlow;
 import com.jitrace.app.channel.flow.OutOfTerritoryItems;
-import com.jitrace.app.channel.flow.PlaceCheckSum;
-import com.jitrace.app.channel.flow.RegionalGoodsFlow;
+import com.jitrace.app.channel.flow.PlaceCheckTotal;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.MapOutline;
 import com.jitrace.app.geo.MapOutline.Box;
@@ -36,18 +36,18 @@ final class MapDrawing {
 
     private static final Box SOUTH_CHINA_SEA = new Box(28_600, 15_400, 30_300, 17_750);
 
-    private final MapView view;
+    private final MapViewport view;
     private final Texts texts;
     /** The regions or cities in sight that have checks, the one with most first. */
-    private final Map<String, PlaceCheckSum> sums = new LinkedHashMap<>();
+    private final Map<String, PlaceCheckTotal> sums = new LinkedHashMap<>();
 
     private final List<MapOutline> checked = new ArrayList<>();
     private final List<ChannelMap.Shade> shades;
 
-    private MapDrawing(MapView view, List<PlaceCheckSum> places, Texts texts) {
+    private MapDrawing(MapViewport view, List<PlaceCheckTotal> places, Texts texts) {
         this.view = view;
         this.texts = texts;
-        for (PlaceCheckSum sum : places) {
+        for (PlaceCheckTotal sum : places) {
             outline(sum.place()).filter(view::shows).ifPresent(outline -> {
                 sums.put(sum.place(), sum);
                 checked.add(outline);
@@ -71,17 +71,17 @@ final class MapDrawing {
     }
 
     /** Empty while no check has a place. */
-    static Optional<ChannelMap> of(List<PlaceCheckSum> places, List<RegionalGoodsFlow> flows, Texts texts) {
-        return MapView.of(places, flows).map(view -> new MapDrawing(view, places, texts).draw(flows));
+    static Optional<ChannelMap> of(List<PlaceCheckTotal> places, List<OutOfTerritoryGoodsFlow> flows, Texts texts) {
+        return MapViewport.of(places, flows).map(view -> new MapDrawing(view, places, texts).draw(flows));
     }
 
     /** The cities of one region as dots, with the flows that end there. */
     static Optional<ChannelMap> ofRegion(
-            String region, List<PlaceCheckSum> cities, List<RegionalGoodsFlow> flows, Texts texts) {
-        return MapView.ofRegion(region, cities).map(view -> new MapDrawing(view, cities, texts).draw(flows));
+            String region, List<PlaceCheckTotal> cities, List<OutOfTerritoryGoodsFlow> flows, Texts texts) {
+        return MapViewport.ofRegion(region, cities).map(view -> new MapDrawing(view, cities, texts).draw(flows));
     }
 
-    private ChannelMap draw(List<RegionalGoodsFlow> flows) {
+    private ChannelMap draw(List<OutOfTerritoryGoodsFlow> flows) {
         List<MapOutline> parts = view.countries().stream()
                 .flatMap(country -> MapOutlines.of(country).stream())
                 .filter(view::shows)
@@ -94,16 +94,17 @@ final class MapDrawing {
                 && view.box().bottom() < SOUTH_CHINA_SEA.bottom()
                 && view.box().width() > INSET_FROM_WIDTH_UNITS;
         return new ChannelMap(
-                MapView.viewBox(view.box()),
+                MapViewport.viewBox(view.box()),
                 MapOutlines.world().stream()
                         .filter(view::shows)
                         .map(MapOutline::path)
                         .toList(),
                 areas(parts),
                 atSea,
-                inset ? MapView.viewBox(SOUTH_CHINA_SEA) : "",
+                inset ? MapViewport.viewBox(SOUTH_CHINA_SEA) : "",
                 checked.reversed().stream()
-                        .filter(region -> isSmall(region) || !view.countries().contains(MapView.country(region.code())))
+                        .filter(region ->
+                                isSmall(region) || !view.countries().contains(MapViewport.country(region.code())))
                         .map(region -> new ChannelMap.Dot(view.x(region), view.y(region), style(region), title(region)))
                         .toList(),
                 arrows(flows),
@@ -137,9 +138,9 @@ final class MapDrawing {
                 || Math.max(region.box().width(), region.box().height()) * view.pixelsPerUnit() < VISIBLE_PIXELS_MIN;
     }
 
-    private PlaceCheckSum sum(MapOutline region) {
+    private PlaceCheckTotal sum(MapOutline region) {
         return sums.getOrDefault(
-                region.code(), new PlaceCheckSum(region.code(), CheckCounts.NONE, OutOfTerritoryItems.NONE));
+                region.code(), new PlaceCheckTotal(region.code(), CheckCounts.NONE, OutOfTerritoryItems.NONE));
     }
 
     /** The steps grow as squares, so that one large market does not leave all others pale. */
@@ -157,7 +158,7 @@ final class MapDrawing {
     }
 
     private String style(MapOutline region) {
-        PlaceCheckSum sum = sum(region);
+        PlaceCheckTotal sum = sum(region);
         int shade = shades.stream()
                 .filter(one -> sum.checks().all() >= one.from())
                 .mapToInt(ChannelMap.Shade::number)
@@ -167,7 +168,7 @@ final class MapDrawing {
     }
 
     private String title(MapOutline region) {
-        PlaceCheckSum sum = sum(region);
+        PlaceCheckTotal sum = sum(region);
         return region.code().isEmpty()
                 ? ""
                 : texts.say(
@@ -182,7 +183,7 @@ final class MapDrawing {
         return Regions.shortName(region, texts.language());
     }
 
-    private List<ChannelMap.Arrow> arrows(List<RegionalGoodsFlow> flows) {
+    private List<ChannelMap.Arrow> arrows(List<OutOfTerritoryGoodsFlow> flows) {
         long most =
                 flows.stream().mapToLong(flow -> flow.outside().items()).max().orElse(1);
         return flows.stream()
@@ -198,7 +199,7 @@ final class MapDrawing {
     }
 
     /** Bent to its left, so that flows in both directions do not cover each other. */
-    private ChannelMap.Arrow arrow(RegionalGoodsFlow flow, MapOutline from, MapOutline to, long most) {
+    private ChannelMap.Arrow arrow(OutOfTerritoryGoodsFlow flow, MapOutline from, MapOutline to, long most) {
         int x = view.x(to);
         int y = view.y(to);
         double bendX = (view.x(from) + x) / 2.0 + (y - view.y(from)) * BEND;
@@ -247,7 +248,7 @@ final class MapDrawing {
                                     .sum()
                             / 2
                     + 1;
-            int x = Math.max(half, Math.min(view.x(region), MapView.WIDTH - half));
+            int x = Math.max(half, Math.min(view.x(region), MapViewport.WIDTH - half));
             int y = view.y(region) + (isSmall(region) || sum(region).outside().items() > 0 ? LABEL_BELOW_PIXELS : 4);
             Box room = new Box(x - half, y - LABEL_HEIGHT_PIXELS, x + half, y);
             if (taken.stream().noneMatch(room::overlaps)) {

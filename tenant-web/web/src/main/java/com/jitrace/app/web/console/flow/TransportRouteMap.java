@@ -12,7 +12,7 @@ import java.util.List;
 /**
  * The way of a transport on the outlines of its regions. No map server is asked, which would learn the positions.
  *
- * @param viewBox of the outlines; all else is in the pixels of a {@link MapView}
+ * @param viewBox of the outlines; all else is in the pixels of a {@link MapViewport}
  * @param line the path of the way, without its jumps
  */
 public record TransportRouteMap(
@@ -40,7 +40,7 @@ public record TransportRouteMap(
     /** @param way the oldest first; not empty */
     public static TransportRouteMap of(List<Waypoint> way, Language language) {
         List<Cities.Point> points = way.stream().map(one -> one.fix().point()).toList();
-        MapView view = new MapView(frame(points), List.of());
+        MapViewport view = new MapViewport(frame(points), List.of());
         List<Pixel> pixels = points.stream()
                 .map(point -> new Pixel(
                         (int) Math.round((MapOutline.xOf(point) - view.box().left()) * view.pixelsPerUnit()),
@@ -59,7 +59,7 @@ public record TransportRouteMap(
         }
         List<MapOutline> land = MapOutlines.world().stream().filter(view::shows).toList();
         return new TransportRouteMap(
-                MapView.viewBox(view.box()),
+                MapViewport.viewBox(view.box()),
                 land.stream().map(MapOutline::path).toList(),
                 regions(view, land),
                 line.toString(),
@@ -78,12 +78,12 @@ public record TransportRouteMap(
         DoubleSummaryStatistics x = points.stream().mapToDouble(MapOutline::xOf).summaryStatistics();
         DoubleSummaryStatistics y = points.stream().mapToDouble(MapOutline::yOf).summaryStatistics();
         double margin = MARGIN * Math.max(x.getMax() - x.getMin(), y.getMax() - y.getMin());
-        return MapView.framed(new MapOutline.Box(
+        return MapViewport.framed(new MapOutline.Box(
                 (int) (x.getMin() - margin), (int) (y.getMin() - margin), (int) (x.getMax() + margin), (int)
                         (y.getMax() + margin)));
     }
 
-    private static List<String> regions(MapView view, List<MapOutline> countries) {
+    private static List<String> regions(MapViewport view, List<MapOutline> countries) {
         return view.box().width() > REGIONS_UP_TO_UNITS
                 ? List.of()
                 : countries.stream()

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.flow;
 
-import com.jitrace.app.channel.flow.DailyCheckSum;
+import com.jitrace.app.channel.flow.DailyCheckTotals;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.text.Texts;
 import jakarta.json.JsonObjectBuilder;
@@ -12,7 +12,7 @@ import java.util.function.Function;
 final class TrendChart {
     private TrendChart() {}
 
-    static String data(List<DailyCheckSum> days, Texts texts) {
+    static String data(List<DailyCheckTotals> days, Texts texts) {
         DateTimeFormatter format = DateTimeFormatter.ofPattern(
                 texts.say("flows.trend.day"), texts.language().locale());
         List<String> labels = days.stream().map(sum -> format.format(sum.day())).toList();
@@ -32,7 +32,7 @@ final class TrendChart {
     }
 
     private static JsonObjectBuilder series(
-            String id, List<DailyCheckSum> days, Function<DailyCheckSum, Long> value, Texts texts) {
+            String id, List<DailyCheckTotals> days, Function<DailyCheckTotals, Long> value, Texts texts) {
         return JsonFactory.object()
                 .add("id", id)
                 .add("label", texts.say("flows.column." + id))

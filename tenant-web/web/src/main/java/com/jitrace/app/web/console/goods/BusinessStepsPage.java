@@ -6,7 +6,7 @@ import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.RecordStepCommand;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.console.form.PackInputs;
+import com.jitrace.app.web.console.form.PackFieldInputs;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.form.RangeForm;
 import com.jitrace.app.web.console.layout.PageAddress;
@@ -99,7 +99,7 @@ public class BusinessStepsPage {
         return movementResultMessages.tell(
                 "steps?step=" + pageAddress.encoded(step),
                 ACT,
-                movementService.record(new RecordStepCommand(goods, step, place.where()), PackInputs.sent(ACT)));
+                movementService.record(new RecordStepCommand(goods, step, place.where()), PackFieldInputs.sent(ACT)));
     }
 
     public PlaceForm getPlace() {

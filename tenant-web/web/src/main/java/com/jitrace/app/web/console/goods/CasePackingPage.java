@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.goods;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.packing.CasePackingService;
 import com.jitrace.app.insight.stock.ProductListQueries;
-import com.jitrace.app.web.console.form.ItemNumberConversion;
+import com.jitrace.app.web.console.form.ItemNumberIndexConverter;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.form.RangeForm;
 import com.jitrace.app.web.console.insight.FilterOption;
@@ -76,7 +76,7 @@ public class CasePackingPage {
         return free == null
                 ? consolePageContext.say("cases.none-free")
                 : consolePageContext.say(
-                        "cases.free", ItemNumberConversion.of(free.first(), free.last()), free.others());
+                        "cases.free", ItemNumberIndexConverter.of(free.first(), free.last()), free.others());
     }
 
     public RangeForm getRange() {

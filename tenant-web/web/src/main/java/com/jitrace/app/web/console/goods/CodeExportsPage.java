@@ -5,7 +5,7 @@ import com.jitrace.app.goods.code.CodeDownloadService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.job.Job;
-import com.jitrace.app.web.console.form.ItemNumberConversion;
+import com.jitrace.app.web.console.form.ItemNumberIndexConverter;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -133,7 +133,7 @@ public class CodeExportsPage {
         boolean labels = !asked.text("format").equals("CSV");
         boolean secret = !labels && (asked.get("secret").isEmpty() || asked.whole("secret") == 1);
         return consolePageContext.say(
-                        "export.what", last - first + 1, asked.text("batch"), ItemNumberConversion.of(first, last))
+                        "export.what", last - first + 1, asked.text("batch"), ItemNumberIndexConverter.of(first, last))
                 + " · "
                 + consolePageContext.say(
                         labels

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.list.RowSource;
+import com.jitrace.app.web.console.list.DatabasePagedListSource;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -69,7 +69,7 @@ public class CodeOrdersPage {
         return CodeOrderService.CODES_MAX;
     }
 
-    public RowSource<CodeOrderWording.Row> rows() {
+    public DatabasePagedListSource<CodeOrderWording.Row> rows() {
         return query ->
                 productListQueries.orders(pageAddress.text("product"), query).load(codeOrderWording::of);
     }

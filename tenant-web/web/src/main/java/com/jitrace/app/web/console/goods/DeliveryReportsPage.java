@@ -6,7 +6,7 @@ import com.jitrace.app.goods.delivery.DiscrepancySettlementService;
 import com.jitrace.app.goods.delivery.ReportedPieceState;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.app.web.console.form.ItemNumberConversion;
+import com.jitrace.app.web.console.form.ItemNumberIndexConverter;
 import com.jitrace.app.web.console.insight.DisplayNameLookup;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.faces.view.ViewScoped;
@@ -106,7 +106,7 @@ public class DeliveryReportsPage implements Serializable {
         ItemSet.Stretch first = all.getFirst();
         String product = displayNameLookup.productOf(first.ref());
         return (product.isEmpty() ? "" : product + " · ") + first.ref() + " "
-                + ItemNumberConversion.of(first.span().first(), first.span().last()) + (all.size() > 1 ? " …" : "")
+                + ItemNumberIndexConverter.of(first.span().first(), first.span().last()) + (all.size() > 1 ? " …" : "")
                 + (line.outermost().isEmpty()
                         ? ""
                         : " · " + consolePageContext.say("goods.named-unit", line.outermost()));

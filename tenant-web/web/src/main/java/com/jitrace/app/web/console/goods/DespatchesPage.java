@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.list.RowSource;
+import com.jitrace.app.web.console.list.DatabasePagedListSource;
 import com.jitrace.app.web.security.PageAccess;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -45,7 +45,7 @@ public class DespatchesPage {
         this.consolePageContext = consolePageContext;
     }
 
-    public RowSource<Despatch> rows() {
+    public DatabasePagedListSource<Despatch> rows() {
         return query -> pageAddress.text("id").isEmpty() ? despatchQueries.page(query) : ListRows.of(chosen(), query);
     }
 

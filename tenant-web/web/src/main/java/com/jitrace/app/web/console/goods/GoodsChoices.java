@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.goods;
 
-import com.jitrace.app.goods.movement.step.ImportableAct;
+import com.jitrace.app.goods.movement.step.ImportableMovementKind;
 import com.jitrace.app.goods.packing.SsccService;
 import com.jitrace.app.goods.recording.LastUserPlaceService;
 import com.jitrace.app.goods.recording.PlaceInput;
@@ -58,7 +58,7 @@ public class GoodsChoices {
     /** The same for scanned codes. */
     public List<String> acts() {
         Stream<String> forPartners = partnerActs()
-                .map(ImportableAct::written)
+                .map(ImportableMovementKind::written)
                 .filter(act -> home.isBrand() && rowActs().contains("ship"));
         return Stream.of(rowActs().stream(), Stream.of("unpack", "return"), forPartners)
                 .flatMap(some -> some)
@@ -69,13 +69,13 @@ public class GoodsChoices {
     public String forPartner(String act) {
         return partnerActs()
                 .filter(one -> one.act().written().equals(act))
-                .map(ImportableAct::written)
+                .map(ImportableMovementKind::written)
                 .findFirst()
                 .orElse("");
     }
 
-    private static Stream<ImportableAct> partnerActs() {
-        return Stream.of(ImportableAct.values()).filter(ImportableAct::isForPartner);
+    private static Stream<ImportableMovementKind> partnerActs() {
+        return Stream.of(ImportableMovementKind.values()).filter(ImportableMovementKind::isForPartner);
     }
 
     long now() {

@@ -2,8 +2,8 @@ package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.movement.command.MovementCommand;
+import com.jitrace.app.goods.movement.command.MovementOnBehalfCommand;
 import com.jitrace.app.goods.movement.command.PackGoodsCommand;
-import com.jitrace.app.goods.movement.command.PartnerStepCommand;
 import com.jitrace.app.goods.movement.command.ReceiveGoodsCommand;
 import com.jitrace.app.goods.movement.command.ReleaseAndPackCommand;
 import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
@@ -90,7 +90,9 @@ public class GoodsMovementPage {
             case "sell" -> sell();
             case "return" -> submit("return", where -> new ReturnGoodsCommand(contents(), where));
             case "partner-return" ->
-                submit("partner-return", where -> new PartnerStepCommand(new ReceiveGoodsCommand(contents(), where)));
+                submit(
+                        "partner-return",
+                        where -> new MovementOnBehalfCommand(new ReceiveGoodsCommand(contents(), where)));
             case "partner-transfer" -> ship(ShipGoodsCommand.PartialCase.ASK);
             case "partner-sale" -> reportSale();
             case "pack" -> submit("pack", this::packing);
@@ -137,7 +139,7 @@ public class GoodsMovementPage {
         ShipGoodsCommand shipment = new ShipGoodsCommand(
                         contents(), to, transfer ? Optional.empty() : where, partialCase)
                 .with(numbers.advice());
-        return transfer ? new PartnerStepCommand(shipment) : shipment;
+        return transfer ? new MovementOnBehalfCommand(shipment) : shipment;
     }
 
     private @Nullable String sell() {
@@ -164,7 +166,7 @@ public class GoodsMovementPage {
         return submitter.submit(
                 "partner-sale",
                 soldIn,
-                where -> new PartnerStepCommand(SellGoodsCommand.on(
+                where -> new MovementOnBehalfCommand(SellGoodsCommand.on(
                         named(soldOn).map(LocalDate::parse), contents(), where.orElseThrow(), choices.now())));
     }
 

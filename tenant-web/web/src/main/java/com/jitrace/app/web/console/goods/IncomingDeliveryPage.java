@@ -5,7 +5,7 @@ import com.jitrace.app.goods.delivery.DeliveryDiscrepancy;
 import com.jitrace.app.goods.delivery.DeliveryReceiptService;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.LastUserPlaceService;
-import com.jitrace.app.web.console.form.ItemNumberConversion;
+import com.jitrace.app.web.console.form.ItemNumberIndexConverter;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
@@ -65,7 +65,7 @@ public class IncomingDeliveryPage {
         }
         missing = comparison.differences().stream()
                 .filter(one -> one.kind() == DeliveryComparison.Kind.MISSING)
-                .map(one -> ItemNumberConversion.forPeople(one.subject()))
+                .map(one -> ItemNumberIndexConverter.forPeople(one.subject()))
                 .collect(Collectors.joining("\n"));
         return null;
     }
@@ -96,9 +96,9 @@ public class IncomingDeliveryPage {
     private List<String> typed() {
         return codes.lines()
                 .flatMap(line ->
-                        ItemNumberConversion.isStretch(line) ? Stream.of(line) : Stream.of(line.split("[\\s,;]+")))
+                        ItemNumberIndexConverter.isStretch(line) ? Stream.of(line) : Stream.of(line.split("[\\s,;]+")))
                 .filter(one -> !one.isBlank())
-                .map(ItemNumberConversion::fromPeople)
+                .map(ItemNumberIndexConverter::fromPeople)
                 .toList();
     }
 
@@ -107,7 +107,7 @@ public class IncomingDeliveryPage {
         return text.lines()
                 .flatMap(line -> Stream.of(line.split("[,;]")))
                 .filter(one -> !one.isBlank())
-                .map(ItemNumberConversion::fromPeople)
+                .map(ItemNumberIndexConverter::fromPeople)
                 .toList();
     }
 
@@ -133,7 +133,7 @@ public class IncomingDeliveryPage {
 
     /** The subject of a difference, with items counted from 1. */
     public String subject(String subject) {
-        return ItemNumberConversion.forPeople(subject);
+        return ItemNumberIndexConverter.forPeople(subject);
     }
 
     public List<DeliveryDiscrepancy> kept() {

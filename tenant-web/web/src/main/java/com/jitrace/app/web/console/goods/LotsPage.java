@@ -5,11 +5,11 @@ import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotForm;
 import com.jitrace.app.goods.lot.LotService;
 import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.web.console.form.PackInputs;
+import com.jitrace.app.web.console.form.PackFieldInputs;
 import com.jitrace.app.web.console.form.SaveResultMessages;
-import com.jitrace.app.web.console.insight.DisplayTexts;
+import com.jitrace.app.web.console.insight.PartyPlaceAndTimeWording;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.list.RowSource;
+import com.jitrace.app.web.console.list.DatabasePagedListSource;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public class LotsPage {
     private final LotService lotService;
     private final SaveResultMessages saveResultMessages;
-    private final DisplayTexts displayTexts;
+    private final PartyPlaceAndTimeWording partyPlaceAndTimeWording;
     private final PageAddress pageAddress;
     private final Clock clock;
     private String product = "";
@@ -40,12 +40,12 @@ public class LotsPage {
     LotsPage(
             LotService lotService,
             SaveResultMessages saveResultMessages,
-            DisplayTexts displayTexts,
+            PartyPlaceAndTimeWording partyPlaceAndTimeWording,
             PageAddress pageAddress,
             Clock clock) {
         this.lotService = lotService;
         this.saveResultMessages = saveResultMessages;
-        this.displayTexts = displayTexts;
+        this.partyPlaceAndTimeWording = partyPlaceAndTimeWording;
         this.pageAddress = pageAddress;
         this.clock = clock;
     }
@@ -66,24 +66,24 @@ public class LotsPage {
         }
     }
 
-    public RowSource<LotService.LotRow> rows() {
+    public DatabasePagedListSource<LotService.LotRow> rows() {
         return lotService::page;
     }
 
     public String made(LotService.LotRow row) {
-        return row.days().made().map(displayTexts::date).orElse("");
+        return row.days().made().map(partyPlaceAndTimeWording::date).orElse("");
     }
 
     public String expires(LotService.LotRow row) {
-        return row.days().expires().map(displayTexts::date).orElse("");
+        return row.days().expires().map(partyPlaceAndTimeWording::date).orElse("");
     }
 
     public String bestBefore(LotService.LotRow row) {
-        return row.days().bestBefore().map(displayTexts::date).orElse("");
+        return row.days().bestBefore().map(partyPlaceAndTimeWording::date).orElse("");
     }
 
     public boolean isExpired(LotService.LotRow row) {
-        return row.days().isExpiredOn(displayTexts.localDay(clock.millis()));
+        return row.days().isExpiredOn(partyPlaceAndTimeWording.localDay(clock.millis()));
     }
 
     public List<PackFieldSet> fields() {
@@ -98,7 +98,7 @@ public class LotsPage {
     public @Nullable String save() {
         Map<String, String> values =
                 new HashMap<>(Map.of(LotForm.MADE, made, LotForm.EXPIRES, expires, LotForm.BEST_BEFORE, bestbefore));
-        values.putAll(PackInputs.sent("lot"));
+        values.putAll(PackFieldInputs.sent("lot"));
         values.values()
                 .removeIf(value -> value.isBlank() && pageAddress.text("id").isEmpty());
         return saveResultMessages.tell("lots", "lots.saved", lotService.save(new LotForm(product, lot, values)));

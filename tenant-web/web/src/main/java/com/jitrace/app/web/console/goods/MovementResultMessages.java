@@ -1,15 +1,15 @@
 package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.extension.PackFinding;
-import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.ChainRefusalExplainer;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.web.console.form.PlaceForm;
-import com.jitrace.app.web.console.insight.DisplayTexts;
+import com.jitrace.app.web.console.insight.PartyPlaceAndTimeWording;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
-import com.jitrace.app.web.console.layout.PageWarnings;
+import com.jitrace.app.web.console.layout.PostRecordingWarnings;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -22,14 +22,17 @@ public class MovementResultMessages {
     private static final int REFUSALS_SHOWN_MAX = 10;
 
     private final ConsolePageContext consolePageContext;
-    private final DisplayTexts displayTexts;
-    private final PageWarnings warnings;
+    private final PartyPlaceAndTimeWording partyPlaceAndTimeWording;
+    private final PostRecordingWarnings postRecordingWarnings;
 
     @Inject
-    MovementResultMessages(ConsolePageContext consolePageContext, DisplayTexts displayTexts, PageWarnings warnings) {
-        this.warnings = warnings;
+    MovementResultMessages(
+            ConsolePageContext consolePageContext,
+            PartyPlaceAndTimeWording partyPlaceAndTimeWording,
+            PostRecordingWarnings postRecordingWarnings) {
+        this.postRecordingWarnings = postRecordingWarnings;
         this.consolePageContext = consolePageContext;
-        this.displayTexts = displayTexts;
+        this.partyPlaceAndTimeWording = partyPlaceAndTimeWording;
     }
 
     /** Goes to the page with a message about the act, or stays and shows what is wrong. */
@@ -77,8 +80,8 @@ public class MovementResultMessages {
                         + refusal.sentence(consolePageContext.text()));
     }
 
-    private String sentence(MovementRefusal refusal, BlockedGoods blocked) {
-        String other = blocked.why().namesParty() ? displayTexts.party(blocked.other()) : blocked.other();
+    private String sentence(MovementRefusal refusal, MovementObstacle blocked) {
+        String other = blocked.why().namesParty() ? partyPlaceAndTimeWording.party(blocked.other()) : blocked.other();
         return refusal.sentence(
                 consolePageContext.text(),
                 name(blocked.goods()),
@@ -88,7 +91,7 @@ public class MovementResultMessages {
 
     /** Shows them on the next page. */
     public void warnOf(List<PackFinding> findings) {
-        warnings.keep(findings.stream()
+        postRecordingWarnings.keep(findings.stream()
                 .map(finding -> finding.text().in(consolePageContext.text().language()))
                 .toList());
     }

@@ -2,10 +2,10 @@ package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.MovementCommand;
-import com.jitrace.app.goods.outcome.MovementBlockReason;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.web.console.form.PackInputs;
+import com.jitrace.app.web.console.form.PackFieldInputs;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.HomePage;
@@ -56,17 +56,17 @@ public class MovementSubmitter {
             return movementResultMessages.noPlace(place);
         }
         String step = STEPS_FOR_PARTNERS.getOrDefault(act, act);
-        RecordingResult recorded = movementService.record(command.apply(place.where()), PackInputs.sent(step));
-        if (step.equals("ship") && isOnly(MovementBlockReason.TORN, recorded)) {
+        RecordingResult recorded = movementService.record(command.apply(place.where()), PackFieldInputs.sent(step));
+        if (step.equals("ship") && isOnly(MovementRefusalReason.TORN, recorded)) {
             offered = SHIP_WHOLE;
-        } else if (act.equals("pack") && home.isReleasing() && isOnly(MovementBlockReason.NOT_RELEASED, recorded)) {
+        } else if (act.equals("pack") && home.isReleasing() && isOnly(MovementRefusalReason.NOT_RELEASED, recorded)) {
             offered = RELEASE_AND_PACK;
         }
         String next = movementResultMessages.tell(pageAddress.page(), act, recorded);
         if (home.isReleasing()
                 && act.equals(step)
-                && (isOnly(MovementBlockReason.UNDER_WAY, recorded)
-                        || isOnly(MovementBlockReason.NOT_SENT, recorded))) {
+                && (isOnly(MovementRefusalReason.UNDER_WAY, recorded)
+                        || isOnly(MovementRefusalReason.NOT_SENT, recorded))) {
             consolePageContext.refuse(consolePageContext.say("goods.dealer-steps"));
         }
         return next;
@@ -81,7 +81,7 @@ public class MovementSubmitter {
                 || !consolePageContext.parameter("f:" + step).isEmpty();
     }
 
-    private static boolean isOnly(MovementBlockReason reason, RecordingResult recorded) {
+    private static boolean isOnly(MovementRefusalReason reason, RecordingResult recorded) {
         return switch (recorded) {
             case RecordingResult.Waiting waiting -> false;
             case RecordingResult.NotRecorded not ->

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.outcome.SubmissionGoodsService;
-import com.jitrace.app.web.console.insight.DisplayTexts;
+import com.jitrace.app.web.console.insight.PartyPlaceAndTimeWording;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.HomePage;
 import com.jitrace.app.web.console.layout.SubmissionList;
@@ -21,7 +21,7 @@ public class RecordedGoodsWording {
     private final SubmissionGoodsService submissionGoodsService;
     private final SubmissionList submissionList;
     private final HomePage home;
-    private final DisplayTexts displayTexts;
+    private final PartyPlaceAndTimeWording partyPlaceAndTimeWording;
     private final ConsolePageContext consolePageContext;
     private @Nullable Map<Long, SubmissionGoodsService.About> all;
     private Map<String, String> products = Map.of();
@@ -31,12 +31,12 @@ public class RecordedGoodsWording {
             SubmissionGoodsService submissionGoodsService,
             SubmissionList submissionList,
             HomePage home,
-            DisplayTexts displayTexts,
+            PartyPlaceAndTimeWording partyPlaceAndTimeWording,
             ConsolePageContext consolePageContext) {
         this.submissionGoodsService = submissionGoodsService;
         this.submissionList = submissionList;
         this.home = home;
-        this.displayTexts = displayTexts;
+        this.partyPlaceAndTimeWording = partyPlaceAndTimeWording;
         this.consolePageContext = consolePageContext;
     }
 
@@ -48,7 +48,7 @@ public class RecordedGoodsWording {
                             .map(SubmissionList.Row::id)
                             .toList())
                     : Map.of();
-            products = displayTexts.products(
+            products = partyPlaceAndTimeWording.products(
                     all.values().stream().flatMap(one -> one.batches().stream()).toList());
         }
         SubmissionGoodsService.About about = all.get(row.id());
@@ -59,16 +59,17 @@ public class RecordedGoodsWording {
                     .distinct()
                     .toList();
             if (!names.isEmpty()) {
-                parts.add(displayTexts.some(names));
+                parts.add(partyPlaceAndTimeWording.some(names));
             }
-            parts.add(displayTexts.some(about.batches()));
+            parts.add(partyPlaceAndTimeWording.some(about.batches()));
             parts.add(consolePageContext.say("insight.items", about.items()));
         }
         if (about != null && about.units() > 0) {
             String named = consolePageContext.say(
                     "goods.named-unit",
-                    displayTexts.some(
-                            about.labels().stream().map(displayTexts::unit).toList()));
+                    partyPlaceAndTimeWording.some(about.labels().stream()
+                            .map(partyPlaceAndTimeWording::unit)
+                            .toList()));
             int more = about.units() - about.labels().size();
             parts.add(more > 0 ? consolePageContext.say("insight.and-more", named, more) : named);
         }

@@ -2,10 +2,10 @@ package com.jitrace.app.web.console.industry;
 
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.extension.editing.CustomFieldInput;
+import com.jitrace.app.extension.editing.PackRuleWording;
 import com.jitrace.app.extension.editing.RuleSetDraftService;
 import com.jitrace.app.extension.editing.RuleSetPublicationService;
 import com.jitrace.app.extension.editing.RuleSetService;
-import com.jitrace.app.extension.editing.RuleWording;
 import com.jitrace.app.extension.ruleset.RuleDryRunResult;
 import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -53,7 +53,7 @@ public class BrandRulesPage {
     private final SaveResultMessages saveResultMessages;
     private final ConsolePageContext consolePageContext;
     private RuleSetService.@Nullable Overview overview;
-    private @Nullable RuleWording wording;
+    private @Nullable PackRuleWording wording;
 
     @Inject
     BrandRulesPage(
@@ -81,9 +81,9 @@ public class BrandRulesPage {
         return overview().edited();
     }
 
-    public RuleWording wording() {
+    public PackRuleWording wording() {
         if (wording == null) {
-            wording = new RuleWording(file(), consolePageContext.text());
+            wording = new PackRuleWording(file(), consolePageContext.text());
         }
         return wording;
     }

@@ -8,7 +8,7 @@ import com.jitrace.app.extension.PackField;
 import com.jitrace.app.extension.PackFieldLabelStore;
 import com.jitrace.app.extension.PackSettingsService;
 import com.jitrace.app.table.SaveResult;
-import com.jitrace.app.web.console.form.PackInputs;
+import com.jitrace.app.web.console.form.PackFieldInputs;
 import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
@@ -127,7 +127,7 @@ public class IndustryPacksPage {
                 packSettingsService.choose(new BrandPackSettings(
                         pageAddress.text("id"),
                         true,
-                        PackInputs.sent("setting"),
+                        PackFieldInputs.sent("setting"),
                         !pageAddress.text("stop").isEmpty())));
     }
 }

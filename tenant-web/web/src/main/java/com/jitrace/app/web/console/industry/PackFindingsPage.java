@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.industry;
 
 import com.jitrace.app.insight.industry.PackFindingQueries;
-import com.jitrace.app.web.console.list.RowSource;
+import com.jitrace.app.web.console.list.DatabasePagedListSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -18,7 +18,7 @@ public class PackFindingsPage {
         this.packFindingQueries = packFindingQueries;
     }
 
-    public RowSource<PackFindingQueries.StoredFinding> rows() {
+    public DatabasePagedListSource<PackFindingQueries.StoredFinding> rows() {
         return packFindingQueries::page;
     }
 }

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.industry;
 
 import com.jitrace.app.extension.editing.PackFileEdits;
+import com.jitrace.app.extension.editing.PackRuleWording;
 import com.jitrace.app.extension.editing.RuleOperandReader;
 import com.jitrace.app.extension.editing.RuleSetDraftService;
-import com.jitrace.app.extension.editing.RuleWording;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -128,7 +128,7 @@ public class RuleDialogBean {
     }
 
     private FactOption option(Fact fact) {
-        RuleWording wording = brandRulesPage.wording();
+        PackRuleWording wording = brandRulesPage.wording();
         Stream<String> values = fact.type().allows(Operator.BELOW)
                 ? wording.facts().all().stream()
                         .filter(other -> other.type() == fact.type() && !other.equals(fact))
@@ -201,7 +201,7 @@ public class RuleDialogBean {
     }
 
     private List<Condition> conditions(String list) {
-        RuleWording wording = brandRulesPage.wording();
+        PackRuleWording wording = brandRulesPage.wording();
         List<Condition> before = known().map(rule -> list.equals("when") ? rule.when() : rule.require())
                 .orElse(List.of());
         List<RowInput> shown = stored(list);

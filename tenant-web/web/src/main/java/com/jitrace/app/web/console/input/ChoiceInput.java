@@ -68,7 +68,7 @@ public class ChoiceInput extends SuggestingInput {
 
     @Override
     public String getMoreText() {
-        return InputTexts.current().say("list.narrow");
+        return InputComponentTranslations.current().say("list.narrow");
     }
 
     @Override
@@ -86,7 +86,7 @@ public class ChoiceInput extends SuggestingInput {
     @Override
     protected void validateValue(FacesContext context, Object key) {
         if (!isEmpty(key) && !isChoice(key.toString())) {
-            InputTexts.refuse(context, this, "input.no-choice");
+            InputComponentTranslations.refuse(context, this, "input.no-choice");
         }
     }
 

@@ -22,7 +22,7 @@ public class DayInput extends DatePicker {
 
     @Override
     public String getPlaceholder() {
-        return InputTexts.current().say("input.day");
+        return InputComponentTranslations.current().say("input.day");
     }
 
     @Override
@@ -42,7 +42,7 @@ public class DayInput extends DatePicker {
                 LocalDate unused = LocalDate.parse(typed.toString());
             }
         } catch (DateTimeParseException unreadable) {
-            InputTexts.refuse(context, this, "lots.day-bad", typed);
+            InputComponentTranslations.refuse(context, this, "lots.day-bad", typed);
         }
     }
 

@@ -22,7 +22,7 @@ public class RegionInput extends SuggestingInput {
         if (typed.length() > CHARACTERS_MAX) {
             return List.of();
         }
-        Language language = InputTexts.current().language();
+        Language language = InputComponentTranslations.current().language();
         return Stream.concat(
                         Regions.proposals(typed.strip(), language).stream().map(Regions.Choice::code),
                         AdministrativeDivisions.proposals(typed).stream())

@@ -28,14 +28,14 @@ public class UploadInput extends FileUpload {
 
     @Override
     public String getLabel() {
-        return InputTexts.current().say("input.choose-file");
+        return InputComponentTranslations.current().say("input.choose-file");
     }
 
     /** Gives inputs.js its limit and texts. */
     @Override
     public void encodeEnd(FacesContext context) throws IOException {
         super.encodeEnd(context);
-        Texts texts = InputTexts.current();
+        Texts texts = InputComponentTranslations.current();
         long megabytes =
                 Long.parseLong(Objects.toString(getAttributes().get("megabytesMax"), String.valueOf(MEGABYTES_MAX)));
         ResponseWriter out = context.getResponseWriter();
@@ -77,7 +77,7 @@ public class UploadInput extends FileUpload {
     @Override
     public void validate(FacesContext context) {
         if (!token(context).isEmpty() && sentFiles().find(token(context)).isEmpty()) {
-            InputTexts.refuse(context, this, "input.upload-gone");
+            InputComponentTranslations.refuse(context, this, "input.upload-gone");
         }
     }
 

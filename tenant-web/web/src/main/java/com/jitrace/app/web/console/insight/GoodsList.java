@@ -8,7 +8,7 @@ import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.list.RowSource;
+import com.jitrace.app.web.console.list.DatabasePagedListSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -68,7 +68,7 @@ public class GoodsList {
                 stage);
     }
 
-    public RowSource<GoodsListWording.GoodsLine> rows() {
+    public DatabasePagedListSource<GoodsListWording.GoodsLine> rows() {
         return query -> goodsListWording.page(filter(), query);
     }
 

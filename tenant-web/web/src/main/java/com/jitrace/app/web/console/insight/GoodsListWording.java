@@ -4,7 +4,7 @@ import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.insight.stock.GoodsRow;
-import com.jitrace.app.insight.stock.LotLabelLookup;
+import com.jitrace.app.insight.stock.PrintedLotNumberLookup;
 import com.jitrace.app.insight.stock.RecalledCountService;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
@@ -24,21 +24,21 @@ public class GoodsListWording {
     private final GoodsListQueries goodsListQueries;
     private final RecalledCountService recalledCountService;
     private final GoodsNameQueries goodsNameQueries;
-    private final DisplayTexts displayTexts;
-    private final LotLabelLookup lotLabelLookup;
+    private final PartyPlaceAndTimeWording partyPlaceAndTimeWording;
+    private final PrintedLotNumberLookup printedLotNumberLookup;
 
     @Inject
     GoodsListWording(
             GoodsListQueries goodsListQueries,
             RecalledCountService recalledCountService,
             GoodsNameQueries goodsNameQueries,
-            DisplayTexts displayTexts,
-            LotLabelLookup lotLabelLookup) {
-        this.lotLabelLookup = lotLabelLookup;
+            PartyPlaceAndTimeWording partyPlaceAndTimeWording,
+            PrintedLotNumberLookup printedLotNumberLookup) {
+        this.printedLotNumberLookup = printedLotNumberLookup;
         this.goodsListQueries = goodsListQueries;
         this.recalledCountService = recalledCountService;
         this.goodsNameQueries = goodsNameQueries;
-        this.displayTexts = displayTexts;
+        this.partyPlaceAndTimeWording = partyPlaceAndTimeWording;
     }
 
     /**
@@ -85,7 +85,7 @@ public class GoodsListWording {
                 goodsNameQueries.products(groups.stream().map(GoodsSumKey::ref).toList());
         Map<GoodsSumKey, Long> recalled = recalledCountService.among(groups, products);
         Map<GoodsSumKey, List<String>> units = goodsListQueries.arrivingIn(groups);
-        Map<GoodsSumKey, Set<String>> lots = lotLabelLookup.among(groups, products);
+        Map<GoodsSumKey, Set<String>> lots = printedLotNumberLookup.among(groups, products);
         return rows.stream()
                 .map(row -> new GoodsLine(
                         row,
@@ -99,8 +99,9 @@ public class GoodsListWording {
                         acts(row),
                         recalled.getOrDefault(row.group(), 0L),
                         Optional.ofNullable(units.get(row.group()))
-                                .map(labels -> displayTexts.some(
-                                        labels.stream().map(displayTexts::unit).toList()))
+                                .map(labels -> partyPlaceAndTimeWording.some(labels.stream()
+                                        .map(partyPlaceAndTimeWording::unit)
+                                        .toList()))
                                 .orElse(""),
                         List.copyOf(lots.getOrDefault(row.group(), Set.of()))))
                 .toList();

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.insight;
 
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.code.HiddenCodeSearchService;
+import com.jitrace.app.goods.code.ItemByHiddenCodeService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -16,18 +16,18 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class HiddenCodeSearchBean {
 
-    private final HiddenCodeSearchService searches;
+    private final ItemByHiddenCodeService itemByHiddenCodeService;
     private final CurrentUser user;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
 
     @Inject
     HiddenCodeSearchBean(
-            HiddenCodeSearchService searches,
+            ItemByHiddenCodeService itemByHiddenCodeService,
             CurrentUser user,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext) {
-        this.searches = searches;
+        this.itemByHiddenCodeService = itemByHiddenCodeService;
         this.user = user;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
@@ -39,7 +39,7 @@ public class HiddenCodeSearchBean {
     }
 
     public @Nullable String start() {
-        return searches.start(pageAddress.text("q")).isPresent()
+        return itemByHiddenCodeService.start(pageAddress.text("q")).isPresent()
                 ? consolePageContext.go("jobs", "search.hidden.started")
                 : consolePageContext.refuse(consolePageContext.say("m.refused.MISTYPED"));
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.insight;
 
-import com.jitrace.app.insight.stock.GrantedRightsService;
+import com.jitrace.app.insight.stock.ReceivedAuthorisationService;
 import com.jitrace.app.supply.receiving.GateFeedbackService;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -12,20 +12,21 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class PartnerBrandsOverviewPage {
-    private final GrantedRightsService grantedRightsService;
+    private final ReceivedAuthorisationService receivedAuthorisationService;
     private final GateFeedbackService gateFeedbackService;
-    private @Nullable List<GrantedRightsService.Right> rights;
+    private @Nullable List<ReceivedAuthorisationService.Right> rights;
     private @Nullable List<GateFeedbackService.GateAnswer> answers;
 
     @Inject
-    PartnerBrandsOverviewPage(GrantedRightsService grantedRightsService, GateFeedbackService gateFeedbackService) {
-        this.grantedRightsService = grantedRightsService;
+    PartnerBrandsOverviewPage(
+            ReceivedAuthorisationService receivedAuthorisationService, GateFeedbackService gateFeedbackService) {
+        this.receivedAuthorisationService = receivedAuthorisationService;
         this.gateFeedbackService = gateFeedbackService;
     }
 
-    public List<GrantedRightsService.Right> rights(String party) {
+    public List<ReceivedAuthorisationService.Right> rights(String party) {
         if (rights == null) {
-            rights = grantedRightsService.all();
+            rights = receivedAuthorisationService.all();
         }
         return rights.stream()
                 .filter(right -> right.authorisation().toParty().equals(party))

@@ -5,7 +5,7 @@ import com.jitrace.app.goods.catalogue.ProductDraftService;
 import com.jitrace.app.goods.printing.CodeOrderImporter;
 import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.list.RowSource;
+import com.jitrace.app.web.console.list.DatabasePagedListSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -35,7 +35,7 @@ public class ProductList {
         this.productDraftService = productDraftService;
     }
 
-    public RowSource<ProductListQueries.ProductRow> rows() {
+    public DatabasePagedListSource<ProductListQueries.ProductRow> rows() {
         return productListQueries::products;
     }
 

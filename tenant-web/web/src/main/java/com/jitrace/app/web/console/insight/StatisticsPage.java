@@ -43,7 +43,7 @@ public class StatisticsPage {
     }
 
     private final GoodsOverviewQueries goodsOverviewQueries;
-    private final DisplayTexts displayTexts;
+    private final PartyPlaceAndTimeWording partyPlaceAndTimeWording;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
     private final Map<String, List<FigureLine>> tables = new HashMap<>();
@@ -52,11 +52,11 @@ public class StatisticsPage {
     @Inject
     StatisticsPage(
             GoodsOverviewQueries goodsOverviewQueries,
-            DisplayTexts displayTexts,
+            PartyPlaceAndTimeWording partyPlaceAndTimeWording,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext) {
         this.goodsOverviewQueries = goodsOverviewQueries;
-        this.displayTexts = displayTexts;
+        this.partyPlaceAndTimeWording = partyPlaceAndTimeWording;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
     }
@@ -163,7 +163,8 @@ public class StatisticsPage {
                         GoodsNameQueries.BatchProduct::id,
                         GoodsNameQueries.BatchProduct::name));
             case "partner" ->
-                largestFirst(lines(goodsOverviewQueries.byHolder(cut), party -> party, displayTexts::party));
+                largestFirst(
+                        lines(goodsOverviewQueries.byHolder(cut), party -> party, partyPlaceAndTimeWording::party));
             case "time" ->
                 lines(new TreeMap<>(goodsOverviewQueries.byDay(cut)).descendingMap(), day -> "", LocalDate::toString)
                         .toList();
@@ -171,7 +172,9 @@ public class StatisticsPage {
                 largestFirst(lines(
                         goodsOverviewQueries.byRegion(cut),
                         code -> code,
-                        code -> code.isEmpty() ? consolePageContext.say("goods.no-place") : displayTexts.region(code)));
+                        code -> code.isEmpty()
+                                ? consolePageContext.say("goods.no-place")
+                                : partyPlaceAndTimeWording.region(code)));
         };
     }
 

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.insight;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.insight.stock.UnitListQueries;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.web.console.list.RowSource;
+import com.jitrace.app.web.console.list.DatabasePagedListSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -20,16 +20,19 @@ public class UnitsList {
 
     private final UnitListQueries unitListQueries;
     private final GoodsNameQueries goodsNameQueries;
-    private final DisplayTexts displayTexts;
+    private final PartyPlaceAndTimeWording partyPlaceAndTimeWording;
 
     @Inject
-    UnitsList(UnitListQueries unitListQueries, GoodsNameQueries goodsNameQueries, DisplayTexts displayTexts) {
+    UnitsList(
+            UnitListQueries unitListQueries,
+            GoodsNameQueries goodsNameQueries,
+            PartyPlaceAndTimeWording partyPlaceAndTimeWording) {
         this.unitListQueries = unitListQueries;
         this.goodsNameQueries = goodsNameQueries;
-        this.displayTexts = displayTexts;
+        this.partyPlaceAndTimeWording = partyPlaceAndTimeWording;
     }
 
-    public RowSource<UnitLine> rows() {
+    public DatabasePagedListSource<UnitLine> rows() {
         return query -> unitListQueries.page(query).load(this::lines);
     }
 
@@ -39,8 +42,8 @@ public class UnitsList {
         return units.stream()
                 .map(unit -> new UnitLine(
                         unit,
-                        displayTexts.unit(unit.sscc().isEmpty() ? unit.id() : unit.sscc()),
-                        displayTexts.some(unit.items().keySet().stream()
+                        partyPlaceAndTimeWording.unit(unit.sscc().isEmpty() ? unit.id() : unit.sscc()),
+                        partyPlaceAndTimeWording.some(unit.items().keySet().stream()
                                 .flatMap(ref -> Stream.ofNullable(products.get(ref)))
                                 .map(GoodsNameQueries.BatchProduct::name)
                                 .distinct()

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.jobs;
 
-import com.jitrace.app.goods.code.HiddenCodeSearchJob;
+import com.jitrace.app.goods.code.ItemByHiddenCodeJob;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.importing.ImportJob;
 import com.jitrace.app.organisation.job.Job;
@@ -109,7 +109,7 @@ public class JobsPage {
                                 || job.kind().equals("movements")
                         ? job.parameters().optionalText(ImportJob.FILE).orElse("")
                         : "",
-                job.kind().equals(HiddenCodeSearchJob.KIND) ? job.outcome() : "",
+                job.kind().equals(ItemByHiddenCodeJob.KIND) ? job.outcome() : "",
                 !job.isOver() && !stopping && JobService.isCancellableBy(job, user.required()));
     }
 

@@ -32,7 +32,7 @@ public class PrintOrderBean {
     private final PrintOrderService printOrderService;
     private final LabelDesignService labelDesignService;
     private final LabelPreviewService labelPreviewService;
-    private final PrintMessages messages;
+    private final PrintOrderRefusalMessages printOrderRefusalMessages;
     private final ConsolePageContext consolePageContext;
 
     @Inject
@@ -40,12 +40,12 @@ public class PrintOrderBean {
             PrintOrderService printOrderService,
             LabelDesignService labelDesignService,
             LabelPreviewService labelPreviewService,
-            PrintMessages messages,
+            PrintOrderRefusalMessages printOrderRefusalMessages,
             ConsolePageContext consolePageContext) {
         this.printOrderService = printOrderService;
         this.labelDesignService = labelDesignService;
         this.labelPreviewService = labelPreviewService;
-        this.messages = messages;
+        this.printOrderRefusalMessages = printOrderRefusalMessages;
         this.consolePageContext = consolePageContext;
     }
 
@@ -89,7 +89,8 @@ public class PrintOrderBean {
                 lot,
                 printer,
                 note);
-        return messages.value(printOrderService.order(request))
+        return printOrderRefusalMessages
+                .value(printOrderService.order(request))
                 .map(ordered -> consolePageContext.go("printing?id=" + ordered.id(), "print.asked"))
                 .orElse(null);
     }

@@ -6,10 +6,10 @@ import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.ItemNumberRange;
-import com.jitrace.app.web.console.form.ItemNumberConversion;
+import com.jitrace.app.web.console.form.ItemNumberIndexConverter;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.list.RowSource;
+import com.jitrace.app.web.console.list.DatabasePagedListSource;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -48,7 +48,7 @@ public class PrintOrderPage {
         balance = order.flatMap(printOrderViewService::balance);
     }
 
-    public RowSource<PrintOrder> rows() {
+    public DatabasePagedListSource<PrintOrder> rows() {
         return printOrderViewService::page;
     }
 
@@ -84,8 +84,8 @@ public class PrintOrderPage {
     /** As a report takes them. */
     public String numbers(ItemSet items) {
         return items.stretches().stream()
-                .map(one ->
-                        ItemNumberConversion.of(one.span().first(), one.span().last()))
+                .map(one -> ItemNumberIndexConverter.of(
+                        one.span().first(), one.span().last()))
                 .collect(Collectors.joining(", "));
     }
 

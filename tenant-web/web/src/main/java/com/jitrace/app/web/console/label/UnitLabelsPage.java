@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.label;
 
-import com.jitrace.app.goods.label.logistic.LogisticFormat;
+import com.jitrace.app.goods.label.logistic.LogisticLabelFormat;
 import com.jitrace.app.goods.label.logistic.LogisticLabelService;
 import com.jitrace.app.goods.label.logistic.LogisticUnit;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -78,7 +78,7 @@ public class UnitLabelsPage {
     }
 
     public String preview() {
-        return shown.map(unit -> SvgDataUrl.of(LogisticFormat.preview(unit, logisticLabelService.sender())))
+        return shown.map(unit -> SvgDataUrl.of(LogisticLabelFormat.preview(unit, logisticLabelService.sender())))
                 .orElse("");
     }
 }

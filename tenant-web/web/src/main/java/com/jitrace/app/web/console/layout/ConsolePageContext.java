@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.layout;
 
-import com.jitrace.app.insight.stock.OrganisationUsageQueries;
+import com.jitrace.app.insight.stock.OrganisationFeaturesInUseQueries;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.text.ItemNumberRange;
@@ -40,7 +40,7 @@ public class ConsolePageContext {
 
     private final CurrentUser user;
     private final SignInFlow signInFlow;
-    private final OrganisationUsageQueries organisationUsageQueries;
+    private final OrganisationFeaturesInUseQueries organisationFeaturesInUseQueries;
     private final WebSettings settings;
     private final PasskeySignIn passkeySignIn;
     private @Nullable Texts texts;
@@ -50,12 +50,12 @@ public class ConsolePageContext {
     ConsolePageContext(
             CurrentUser user,
             SignInFlow signInFlow,
-            OrganisationUsageQueries organisationUsageQueries,
+            OrganisationFeaturesInUseQueries organisationFeaturesInUseQueries,
             WebSettings settings,
             PasskeySignIn passkeySignIn) {
         this.user = user;
         this.signInFlow = signInFlow;
-        this.organisationUsageQueries = organisationUsageQueries;
+        this.organisationFeaturesInUseQueries = organisationFeaturesInUseQueries;
         this.settings = settings;
         this.passkeySignIn = passkeySignIn;
     }
@@ -179,7 +179,7 @@ public class ConsolePageContext {
 
     /** The organisation's time zone. */
     public ZoneId zone() {
-        return organisationUsageQueries.profile().zone();
+        return organisationFeaturesInUseQueries.profile().zone();
     }
 
     /** The nonce of PrimeFaces for the forms of open pages. Other pages read it from the view scope, which needs a session. */
@@ -210,7 +210,7 @@ public class ConsolePageContext {
 
     /** Goes to the page that the signed-in person sees first. */
     public String start() {
-        return Menu.start(user.required(), organisationUsageQueries.profile()) + "?faces-redirect=true";
+        return Menu.start(user.required(), organisationFeaturesInUseQueries.profile()) + "?faces-redirect=true";
     }
 
     @Nullable

@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.layout;
 
-import com.jitrace.app.insight.stock.OrganisationUsageQueries;
+import com.jitrace.app.insight.stock.OrganisationFeaturesInUseQueries;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.notification.Notification;
-import com.jitrace.app.organisation.notification.Notifications;
+import com.jitrace.app.organisation.notification.UserNotificationReader;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.FacesContext;
@@ -21,23 +21,23 @@ public class HomePage {
     private static final int TASKS_ON_OVERVIEW_MAX = 5;
 
     private final CurrentUser user;
-    private final Notifications notifications;
+    private final UserNotificationReader userNotificationReader;
     private final ConsolePageContext consolePageContext;
     private final OpenTodoList openTodoList;
     private @Nullable List<Notification> unseen;
     private @Nullable List<Todo> todo;
-    private final OrganisationUsageQueries organisationUsageQueries;
+    private final OrganisationFeaturesInUseQueries organisationFeaturesInUseQueries;
 
     @Inject
     HomePage(
             CurrentUser user,
-            Notifications notifications,
+            UserNotificationReader userNotificationReader,
             ConsolePageContext consolePageContext,
             OpenTodoList openTodoList,
-            OrganisationUsageQueries organisationUsageQueries) {
-        this.organisationUsageQueries = organisationUsageQueries;
+            OrganisationFeaturesInUseQueries organisationFeaturesInUseQueries) {
+        this.organisationFeaturesInUseQueries = organisationFeaturesInUseQueries;
         this.user = user;
-        this.notifications = notifications;
+        this.userNotificationReader = userNotificationReader;
         this.consolePageContext = consolePageContext;
         this.openTodoList = openTodoList;
     }
@@ -50,7 +50,7 @@ public class HomePage {
 
     /** A brand, or a contract manufacturer. */
     public boolean isReleasing() {
-        return isBrand() || organisationUsageQueries.profile().releases();
+        return isBrand() || organisationFeaturesInUseQueries.profile().releases();
     }
 
     public boolean isMovingGoods() {
@@ -101,7 +101,7 @@ public class HomePage {
 
     private List<Notification> unseen() {
         if (unseen == null) {
-            unseen = notifications.unseen();
+            unseen = userNotificationReader.unseen();
         }
         return unseen;
     }
@@ -113,7 +113,7 @@ public class HomePage {
     /** @param upTo the newest notification that the page showed */
     public String markSeen(String upTo) {
         if (upTo.matches("[0-9]{1,18}")) {
-            notifications.seen(Long.parseLong(upTo));
+            userNotificationReader.seen(Long.parseLong(upTo));
         }
         return FacesContext.getCurrentInstance().getViewRoot().getViewId() + "?faces-redirect=true";
     }

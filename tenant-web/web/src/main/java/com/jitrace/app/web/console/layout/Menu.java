@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.layout;
 
-import com.jitrace.app.insight.stock.OrganisationUsageQueries;
+import com.jitrace.app.insight.stock.OrganisationFeaturesInUseQueries;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.web.security.PageAccess;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -47,30 +47,30 @@ final class Menu {
             Set.of("parts", "bill", "materials", "suppliers", "receive", "aside", "assemble", "gates", "quality");
 
     /** A brand's people get these tabs with the first use of their feature. */
-    private static final Map<String, Feature> AFTER_FIRST_USE = Map.ofEntries(
-            Map.entry("lots", Feature.LOTS),
-            Map.entry("attachments", Feature.ATTACHMENTS),
-            Map.entry("passports", Feature.PASSPORTS),
-            Map.entry("aftersales", Feature.AFTER_SALES),
-            Map.entry("service", Feature.SERVICE_BOOK),
-            Map.entry("printing", Feature.PRINT_ORDERS),
-            Map.entry("tags", Feature.TAGS),
-            Map.entry("ownkey", Feature.OWN_KEY),
-            Map.entry("units", Feature.UNITS),
-            Map.entry("pack", Feature.UNITS),
-            Map.entry("incoming", Feature.SHIPMENTS),
-            Map.entry("trace", Feature.SHIPMENTS),
-            Map.entry("despatches", Feature.DESPATCHES),
-            Map.entry("transports", Feature.TRANSPORTS),
-            Map.entry("sites", Feature.SITES),
-            Map.entry("marks", Feature.MARKS),
-            Map.entry("recoveries", Feature.RECOVERIES),
-            Map.entry("disputes", Feature.DISPUTES),
-            Map.entry("quality", Feature.QUALITY_NOTICES),
-            Map.entry("packs", Feature.PACKS),
-            Map.entry("rules", Feature.PACKS),
-            Map.entry("thresholds", Feature.THRESHOLDS),
-            Map.entry("routes", Feature.ROUTES));
+    private static final Map<String, OptionalBrandFeature> AFTER_FIRST_USE = Map.ofEntries(
+            Map.entry("lots", OptionalBrandFeature.LOTS),
+            Map.entry("attachments", OptionalBrandFeature.ATTACHMENTS),
+            Map.entry("passports", OptionalBrandFeature.PASSPORTS),
+            Map.entry("aftersales", OptionalBrandFeature.AFTER_SALES),
+            Map.entry("service", OptionalBrandFeature.SERVICE_BOOK),
+            Map.entry("printing", OptionalBrandFeature.PRINT_ORDERS),
+            Map.entry("tags", OptionalBrandFeature.TAGS),
+            Map.entry("ownkey", OptionalBrandFeature.OWN_KEY),
+            Map.entry("units", OptionalBrandFeature.UNITS),
+            Map.entry("pack", OptionalBrandFeature.UNITS),
+            Map.entry("incoming", OptionalBrandFeature.SHIPMENTS),
+            Map.entry("trace", OptionalBrandFeature.SHIPMENTS),
+            Map.entry("despatches", OptionalBrandFeature.DESPATCHES),
+            Map.entry("transports", OptionalBrandFeature.TRANSPORTS),
+            Map.entry("sites", OptionalBrandFeature.SITES),
+            Map.entry("marks", OptionalBrandFeature.MARKS),
+            Map.entry("recoveries", OptionalBrandFeature.RECOVERIES),
+            Map.entry("disputes", OptionalBrandFeature.DISPUTES),
+            Map.entry("quality", OptionalBrandFeature.QUALITY_NOTICES),
+            Map.entry("packs", OptionalBrandFeature.PACKS),
+            Map.entry("rules", OptionalBrandFeature.PACKS),
+            Map.entry("thresholds", OptionalBrandFeature.THRESHOLDS),
+            Map.entry("routes", OptionalBrandFeature.ROUTES));
 
     /** A brand's people find these under their own name in the top bar. */
     private static final Set<String> IN_THE_TOP_BAR = Set.of("account", "security");
@@ -85,14 +85,14 @@ final class Menu {
     }
 
     /** Whether a page that is of use has a tab yet. Work for another brand is in that brand's database, so its pages always have one. */
-    private static boolean hasTab(String page, SignedInUser who, OrganisationUsageQueries.Profile trade) {
+    private static boolean hasTab(String page, SignedInUser who, OrganisationFeaturesInUseQueries.Profile trade) {
         if (!isOfBrand(who)) {
             return true;
         }
         if (isForParts(page) && trade.parts()) {
             return true;
         }
-        Feature feature = AFTER_FIRST_USE.get(page);
+        OptionalBrandFeature feature = AFTER_FIRST_USE.get(page);
         if (feature == null) {
             return !isForParts(page) && !IN_THE_TOP_BAR.contains(page);
         }
@@ -108,7 +108,7 @@ final class Menu {
     }
 
     /** Whether the page is of use in this person's trade. One that is not can still be opened. */
-    private static boolean isOfUse(String page, SignedInUser who, OrganisationUsageQueries.Profile trade) {
+    private static boolean isOfUse(String page, SignedInUser who, OrganisationFeaturesInUseQueries.Profile trade) {
         boolean brandOrShop =
                 who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER) || (trade.shop() && !who.has(Role.SUPPLIER));
         return switch (page) {
@@ -226,23 +226,23 @@ final class Menu {
         };
     }
 
-    static List<Section> of(SignedInUser who, OrganisationUsageQueries.Profile trade) {
+    static List<Section> of(SignedInUser who, OrganisationFeaturesInUseQueries.Profile trade) {
         return at("", who, trade);
     }
 
     /** The menu around an open page, which always has its tab. */
-    static List<Section> at(String open, SignedInUser who, OrganisationUsageQueries.Profile trade) {
+    static List<Section> at(String open, SignedInUser who, OrganisationFeaturesInUseQueries.Profile trade) {
         return sections(who, trade, page -> page.equals(open) || hasTab(page, who, trade));
     }
 
     /** The pages that this person can use and that have no tab. */
-    static List<Section> withoutTabs(SignedInUser who, OrganisationUsageQueries.Profile trade) {
+    static List<Section> withoutTabs(SignedInUser who, OrganisationFeaturesInUseQueries.Profile trade) {
         return sections(who, trade, page -> !hasTab(page, who, trade));
     }
 
     /** Each page once. Settings come last; what is too much before them goes behind "More". */
     private static List<Section> sections(
-            SignedInUser who, OrganisationUsageQueries.Profile trade, Predicate<String> wanted) {
+            SignedInUser who, OrganisationFeaturesInUseQueries.Profile trade, Predicate<String> wanted) {
         Set<String> placed = new HashSet<>();
         List<Section> all = new ArrayList<>();
         for (Section section : Stream.concat(
@@ -271,8 +271,8 @@ final class Menu {
     }
 
     /** The address of the page that this person sees first. */
-    static String start(SignedInUser who, OrganisationUsageQueries.Profile trade) {
-        if (who.has(Role.BRAND_ADMIN) && !trade.forBrands() && !trade.used().contains(Feature.PRODUCTS)) {
+    static String start(SignedInUser who, OrganisationFeaturesInUseQueries.Profile trade) {
+        if (who.has(Role.BRAND_ADMIN) && !trade.forBrands() && !trade.used().contains(OptionalBrandFeature.PRODUCTS)) {
             return address("start");
         }
         return address(of(who, trade).getFirst().pages().getFirst());

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.layout;
 
 import com.jitrace.app.insight.numbers.PageRefreshQueries;
-import com.jitrace.app.insight.stock.OrganisationUsageQueries;
+import com.jitrace.app.insight.stock.OrganisationFeaturesInUseQueries;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.web.manual.ManualTopics;
 import com.jitrace.app.web.security.PageAccess;
@@ -50,7 +50,7 @@ public class Navigation {
     private final PageRefreshQueries pageRefreshQueries;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
-    private final OrganisationUsageQueries organisationUsageQueries;
+    private final OrganisationFeaturesInUseQueries organisationFeaturesInUseQueries;
     private long jobs = -1;
     private @Nullable List<Menu.Section> sections;
 
@@ -60,8 +60,8 @@ public class Navigation {
             PageRefreshQueries pageRefreshQueries,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext,
-            OrganisationUsageQueries organisationUsageQueries) {
-        this.organisationUsageQueries = organisationUsageQueries;
+            OrganisationFeaturesInUseQueries organisationFeaturesInUseQueries) {
+        this.organisationFeaturesInUseQueries = organisationFeaturesInUseQueries;
         this.user = user;
         this.pageRefreshQueries = pageRefreshQueries;
         this.pageAddress = pageAddress;
@@ -69,7 +69,7 @@ public class Navigation {
     }
 
     public boolean hasParts() {
-        return organisationUsageQueries.profile().parts();
+        return organisationFeaturesInUseQueries.profile().parts();
     }
 
     private Stream<Menu.Section> sections() {
@@ -78,8 +78,8 @@ public class Navigation {
                     listPage(),
                     user.required(),
                     Menu.isForParts(pageAddress.page())
-                            ? organisationUsageQueries.profile().withParts()
-                            : organisationUsageQueries.profile());
+                            ? organisationFeaturesInUseQueries.profile().withParts()
+                            : organisationFeaturesInUseQueries.profile());
         }
         return sections.stream();
     }
@@ -115,7 +115,7 @@ public class Navigation {
     public record PageGroup(String label, List<String> pages) {}
 
     public List<PageGroup> withoutTabs() {
-        return Menu.withoutTabs(user.required(), organisationUsageQueries.profile()).stream()
+        return Menu.withoutTabs(user.required(), organisationFeaturesInUseQueries.profile()).stream()
                 .map(one -> new PageGroup(consolePageContext.say("menu." + one.name()), one.pages()))
                 .toList();
     }
@@ -137,7 +137,7 @@ public class Navigation {
         return jobs;
     }
 
-    /** What {@link PageRefreshServlet} answers as long as this page is up to date. */
+    /** What {@link PageChangePollServlet} answers as long as this page is up to date. */
     public String stamp() {
         return pageRefreshQueries.stampWith(pageAddress.text("transport"));
     }

@@ -2,12 +2,12 @@ package com.jitrace.app.web.console.line;
 
 import com.jitrace.app.goods.nfc.NfcTagService;
 import com.jitrace.app.insight.stock.ProductListQueries;
-import com.jitrace.app.web.console.form.ItemNumberConversion;
+import com.jitrace.app.web.console.form.ItemNumberIndexConverter;
 import com.jitrace.app.web.console.form.RangeForm;
 import com.jitrace.app.web.console.insight.FilterOption;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.list.RowSource;
+import com.jitrace.app.web.console.list.DatabasePagedListSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -36,7 +36,7 @@ public class NfcTagsPage {
         this.pageAddress = pageAddress;
     }
 
-    public RowSource<NfcTagService.TagRange> rows() {
+    public DatabasePagedListSource<NfcTagService.TagRange> rows() {
         return nfcTagService::page;
     }
 
@@ -44,7 +44,7 @@ public class NfcTagsPage {
         return consolePageContext.say(
                 "tags.items",
                 row.items().ref(),
-                ItemNumberConversion.of(row.items().first(), row.items().last()));
+                ItemNumberIndexConverter.of(row.items().first(), row.items().last()));
     }
 
     public List<FilterOption> orders() {

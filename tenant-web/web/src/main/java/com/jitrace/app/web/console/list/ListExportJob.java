@@ -22,13 +22,16 @@ import org.jsoup.nodes.Element;
 /** The job that exports a long list. It asks the page's own beans, with the address that the user had. */
 @ApplicationScoped
 class ListExportJob implements JobHandler {
-    private final FaceletListReader faceletListReader;
+    private final FaceletListDefinitionReader faceletListDefinitionReader;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
 
     @Inject
-    ListExportJob(FaceletListReader faceletListReader, PageAddress pageAddress, ConsolePageContext consolePageContext) {
-        this.faceletListReader = faceletListReader;
+    ListExportJob(
+            FaceletListDefinitionReader faceletListDefinitionReader,
+            PageAddress pageAddress,
+            ConsolePageContext consolePageContext) {
+        this.faceletListDefinitionReader = faceletListDefinitionReader;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
     }
@@ -42,14 +45,14 @@ class ListExportJob implements JobHandler {
     public JobResult run(JobRun run) throws IOException {
         ListExportOrder order = ListExportOrder.of(run.parameters());
         Optional<Element> list = PageAccess.allows(order.path(), run.who())
-                ? faceletListReader.find(order.path(), order.list())
+                ? faceletListDefinitionReader.find(order.path(), order.list())
                 : Optional.empty();
         if (list.isEmpty()) {
             return new JobResult.NotDone("list.gone", "");
         }
         pageAddress.assume(URI.create(order.address()));
         consolePageContext.assume(order.language());
-        ListReader reader = faceletListReader.reader(list.get());
+        ListReader reader = faceletListDefinitionReader.reader(list.get());
         ListUrlState address = new ListUrlState(pageAddress, list.get().hasAttr("prefixed") ? order.list() + "." : "");
         ListRows<?> rows = reader.read(address.query().upTo(ListExportService.ROWS_MAX));
         if (rows.total() > ListExportService.ROWS_MAX) {

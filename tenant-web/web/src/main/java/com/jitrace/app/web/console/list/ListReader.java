@@ -21,11 +21,11 @@ import java.util.stream.Stream;
 /**
  * Reads a list for the screen and for its exports alike. It needs no request.
  *
- * @param source a {@link RowSource}, or a collection, which is searched and sorted here by the columns' values
+ * @param source a {@link DatabasePagedListSource}, or a collection, which is searched and sorted here by the columns' values
  */
 record ListReader(ELContext context, Object source, List<ColumnValue> columns, Locale locale, ZoneId zone) {
     ListRows<?> read(ListQuery query) {
-        if (source instanceof RowSource<?> stored) {
+        if (source instanceof DatabasePagedListSource<?> stored) {
             return stored.read(query);
         }
         SearchWords wanted = SearchWords.of(query.text());

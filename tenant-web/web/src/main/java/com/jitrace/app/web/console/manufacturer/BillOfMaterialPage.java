@@ -25,9 +25,9 @@ public class BillOfMaterialPage {
     private final DisplayNameLookup displayNameLookup;
     private final ConsolePageContext consolePageContext;
     private String product = "";
-    private final BillLineForm first = new BillLineForm();
-    private final List<BillLineForm> further =
-            Stream.generate(BillLineForm::new).limit(FURTHER_LINES).toList();
+    private final BillOfMaterialLineForm first = new BillOfMaterialLineForm();
+    private final List<BillOfMaterialLineForm> further =
+            Stream.generate(BillOfMaterialLineForm::new).limit(FURTHER_LINES).toList();
     private boolean shown;
     private @Nullable Optional<BillOfMaterialView> bill;
 
@@ -91,7 +91,7 @@ public class BillOfMaterialPage {
     /** Adds the lines as one version; each replaces the one with the same part number. */
     public @Nullable String save() {
         List<BillOfMaterialView.Line> added = new ArrayList<>();
-        for (BillLineForm form : Stream.concat(
+        for (BillOfMaterialLineForm form : Stream.concat(
                         Stream.of(first),
                         further.stream().filter(one -> !one.getPart().isEmpty()))
                 .toList()) {
@@ -140,11 +140,11 @@ public class BillOfMaterialPage {
         return product;
     }
 
-    public BillLineForm getFirst() {
+    public BillOfMaterialLineForm getFirst() {
         return first;
     }
 
-    public List<BillLineForm> getFurther() {
+    public List<BillOfMaterialLineForm> getFurther() {
         return further;
     }
 

@@ -2,10 +2,10 @@ package com.jitrace.app.web.console.manufacturer;
 
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.lot.MaterialUnit;
+import com.jitrace.app.goods.lot.MaterialMeasureUnit;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.supply.assembly.AssemblyService;
-import com.jitrace.app.supply.assembly.MaterialUnitService;
+import com.jitrace.app.supply.assembly.MaterialMeasureUnitService;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
 import com.jitrace.app.web.console.insight.DisplayNameLookup;
@@ -29,13 +29,13 @@ public class MaterialsPage {
     private String lot = "";
     private String amount = "";
     private String expires = "";
-    private MaterialUnit unit = MaterialUnit.GRAM;
+    private MaterialMeasureUnit unit = MaterialMeasureUnit.GRAM;
     private @Nullable List<StockedLot> rows;
 
     public record StockedLot(String id, String material, String lot, String amount, String expires, boolean expired) {}
 
     private final AssemblyService assemblyService;
-    private final MaterialUnitService materialUnitService;
+    private final MaterialMeasureUnitService materialMeasureUnitService;
     private final MovementResultMessages movementResultMessages;
     private final DisplayNameLookup displayNameLookup;
     private final ConsolePageContext consolePageContext;
@@ -44,13 +44,13 @@ public class MaterialsPage {
     @Inject
     MaterialsPage(
             AssemblyService assemblyService,
-            MaterialUnitService materialUnitService,
+            MaterialMeasureUnitService materialMeasureUnitService,
             MovementResultMessages movementResultMessages,
             DisplayNameLookup displayNameLookup,
             ConsolePageContext consolePageContext,
             Clock clock) {
         this.assemblyService = assemblyService;
-        this.materialUnitService = materialUnitService;
+        this.materialMeasureUnitService = materialMeasureUnitService;
         this.movementResultMessages = movementResultMessages;
         this.displayNameLookup = displayNameLookup;
         this.consolePageContext = consolePageContext;
@@ -76,12 +76,12 @@ public class MaterialsPage {
         return rows;
     }
 
-    public List<MaterialUnitService.MeasuredMaterial> materials() {
-        return materialUnitService.all();
+    public List<MaterialMeasureUnitService.MeasuredMaterial> materials() {
+        return materialMeasureUnitService.all();
     }
 
-    public List<MaterialUnit> units() {
-        return List.of(MaterialUnit.values());
+    public List<MaterialMeasureUnit> units() {
+        return List.of(MaterialMeasureUnit.values());
     }
 
     public @Nullable String bookIn() {
@@ -111,7 +111,7 @@ public class MaterialsPage {
     }
 
     public @Nullable String saveUnit() {
-        List<FieldFault> faults = materialUnitService.setUnit(product, unit);
+        List<FieldFault> faults = materialMeasureUnitService.setUnit(product, unit);
         return faults.isEmpty()
                 ? consolePageContext.go("materials", "material.unit-saved")
                 : consolePageContext.refuseAt(
@@ -150,11 +150,11 @@ public class MaterialsPage {
         this.expires = expires == null ? "" : expires.strip();
     }
 
-    public MaterialUnit getUnit() {
+    public MaterialMeasureUnit getUnit() {
         return unit;
     }
 
-    public void setUnit(@Nullable MaterialUnit unit) {
-        this.unit = unit == null ? MaterialUnit.PIECE : unit;
+    public void setUnit(@Nullable MaterialMeasureUnit unit) {
+        this.unit = unit == null ? MaterialMeasureUnit.PIECE : unit;
     }
 }

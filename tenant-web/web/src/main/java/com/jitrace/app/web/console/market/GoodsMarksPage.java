@@ -1,12 +1,12 @@
 package com.jitrace.app.web.console.market;
 
+import com.jitrace.app.goods.mark.GoodsMarkDetails;
 import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.goods.mark.GoodsMarkService;
 import com.jitrace.app.goods.mark.MarkTargetInput;
-import com.jitrace.app.goods.mark.MarkedGoods;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.list.RowSource;
+import com.jitrace.app.web.console.list.DatabasePagedListSource;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -42,7 +42,7 @@ public class GoodsMarksPage {
         goods = pageAddress.text("code");
     }
 
-    public RowSource<MarkedGoods> rows() {
+    public DatabasePagedListSource<GoodsMarkDetails> rows() {
         return goodsMarkService::page;
     }
 

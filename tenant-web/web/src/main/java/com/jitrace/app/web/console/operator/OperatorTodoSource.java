@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.operator;
 
 import com.jitrace.app.governance.BrandApplicationDecisionService;
+import com.jitrace.app.governance.PartnerAdmissionApplication;
 import com.jitrace.app.governance.PartnerInvitationService;
-import com.jitrace.app.governance.PartnerRequest;
 import com.jitrace.app.governance.UnsignedProposalService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -65,7 +65,7 @@ public class OperatorTodoSource implements TodoSource {
 
     private Stream<Todo> toAdmit() {
         return partnerInvitationService.open().stream()
-                .filter(one -> one.state() == PartnerRequest.State.OPEN)
+                .filter(one -> one.state() == PartnerAdmissionApplication.State.OPEN)
                 .map(one -> new Todo(
                         consolePageContext.say("waiting.partner", one.brand(), one.partner()),
                         "/console/organisations.xhtml"));
@@ -73,7 +73,7 @@ public class OperatorTodoSource implements TodoSource {
 
     private Stream<Todo> askedFor() {
         return partnerInvitationService.requests().stream()
-                .filter(one -> one.state() != PartnerRequest.State.ADMITTED)
+                .filter(one -> one.state() != PartnerAdmissionApplication.State.ADMITTED)
                 .map(one -> new Todo(
                         consolePageContext.say("waiting.own-partner", one.partner()), "/console/partners.xhtml"));
     }

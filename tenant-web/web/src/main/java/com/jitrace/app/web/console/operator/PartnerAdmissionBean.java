@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.operator;
 
 import com.jitrace.app.governance.AdmissionService;
+import com.jitrace.app.governance.PartnerAdmissionApplication;
 import com.jitrace.app.governance.PartnerInvitationService;
-import com.jitrace.app.governance.PartnerRequest;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
@@ -41,7 +41,7 @@ public class PartnerAdmissionBean {
     /** Partners that brands asked for and that no operator has proposed yet. */
     public List<Wanted> wanted() {
         return partnerInvitationService.open().stream()
-                .filter(waiting -> waiting.state() == PartnerRequest.State.OPEN)
+                .filter(waiting -> waiting.state() == PartnerAdmissionApplication.State.OPEN)
                 .map(w -> new Wanted(w.brandId(), w.brand(), w.partnerId(), w.partner()))
                 .toList();
     }

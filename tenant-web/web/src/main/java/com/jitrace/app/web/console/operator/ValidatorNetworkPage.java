@@ -5,7 +5,7 @@ import com.jitrace.app.governance.ProposalService;
 import com.jitrace.app.governance.ValidatorChangeService;
 import com.jitrace.app.sync.chainstatus.NetworkStatusService;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
-import com.jitrace.chain.gateway.NetworkState;
+import com.jitrace.chain.gateway.ChainNetworkStatus;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -26,7 +26,7 @@ public class ValidatorNetworkPage {
     private final EquivocationReportService equivocationReportService;
     private final ValidatorChangeService validatorChangeService;
     private final ConsolePageContext consolePageContext;
-    private @Nullable NetworkState seen;
+    private @Nullable ChainNetworkStatus seen;
     private String key = "";
 
     @Inject
@@ -46,7 +46,7 @@ public class ValidatorNetworkPage {
     public record Validator(String name, String keyHash, boolean heard, String state, String last, String height) {}
 
     /** The state of the network, read once for the whole page. */
-    private NetworkState state() {
+    private ChainNetworkStatus state() {
         if (seen == null) {
             seen = networkStatusService.now();
         }
@@ -73,7 +73,7 @@ public class ValidatorNetworkPage {
     }
 
     public List<Fact> facts() {
-        NetworkState now = state();
+        ChainNetworkStatus now = state();
         return List.of(
                 fact("self", now.self() + (now.validating() ? "" : " " + consolePageContext.say("network.follows"))),
                 fact("chain", now.chainId()),
@@ -161,7 +161,7 @@ public class ValidatorNetworkPage {
     }
 
     /** The evidence of validators that signed two different roots for one size. */
-    public List<NetworkState.Evidence> evidence() {
+    public List<ChainNetworkStatus.Evidence> evidence() {
         return state().evidence();
     }
 

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.ownkey;
 
 import com.jitrace.app.governance.ownkey.OwnKeyService;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
-import com.jitrace.chain.entry.OwnKey;
+import com.jitrace.chain.entry.OwnKeyChainState;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class OwnKeyPage {
-    private @Nullable OwnKey key;
+    private @Nullable OwnKeyChainState key;
 
     private final OwnKeyService ownKeyService;
     private final ConsolePageContext consolePageContext;
@@ -26,7 +26,7 @@ public class OwnKeyPage {
         this.consolePageContext = consolePageContext;
     }
 
-    private OwnKey key() {
+    private OwnKeyChainState key() {
         if (key == null) {
             key = ownKeyService.current();
         }

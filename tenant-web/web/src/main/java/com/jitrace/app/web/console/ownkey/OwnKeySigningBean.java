@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.ownkey;
 
-import com.jitrace.app.governance.ownkey.CountersignatureService;
-import com.jitrace.app.governance.ownkey.CountersignatureService.SigningRequest;
+import com.jitrace.app.governance.ownkey.OwnKeySignatureService;
+import com.jitrace.app.governance.ownkey.OwnKeySignatureService.SigningRequest;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -29,26 +29,26 @@ public class OwnKeySigningBean {
     private @Nullable List<SigningRequest> waiting;
     private @Nullable Long count;
 
-    private final CountersignatureService countersignatureService;
+    private final OwnKeySignatureService ownKeySignatureService;
     private final SaveResultMessages saveResultMessages;
     private final ConsolePageContext consolePageContext;
     private final CurrentUser user;
 
     @Inject
     OwnKeySigningBean(
-            CountersignatureService countersignatureService,
+            OwnKeySignatureService ownKeySignatureService,
             SaveResultMessages saveResultMessages,
             ConsolePageContext consolePageContext,
             CurrentUser user) {
         this.user = user;
-        this.countersignatureService = countersignatureService;
+        this.ownKeySignatureService = ownKeySignatureService;
         this.saveResultMessages = saveResultMessages;
         this.consolePageContext = consolePageContext;
     }
 
     public List<SigningRequest> waiting() {
         if (waiting == null) {
-            waiting = countersignatureService.waiting();
+            waiting = ownKeySignatureService.waiting();
         }
         return waiting;
     }
@@ -56,7 +56,7 @@ public class OwnKeySigningBean {
     /** For other pages too; 0 for a person who cannot sign. */
     public long count() {
         if (count == null) {
-            count = user.required().has(Role.BRAND_ADMIN) ? countersignatureService.count() : 0;
+            count = user.required().has(Role.BRAND_ADMIN) ? ownKeySignatureService.count() : 0;
         }
         return count;
     }
@@ -78,14 +78,14 @@ public class OwnKeySigningBean {
     public @Nullable String sign() {
         List<MatchResult> signatures = SIGNED.matcher(consolePageContext.parameter("signatures"))
                 .results()
-                .limit(CountersignatureService.LISTED_REQUESTS_MAX)
+                .limit(OwnKeySignatureService.LISTED_REQUESTS_MAX)
                 .toList();
         if (signatures.isEmpty()) {
             return consolePageContext.refuse(consolePageContext.say("ownkey.signature-bad"));
         }
         List<FieldFault> faults = new ArrayList<>();
         for (MatchResult one : signatures) {
-            faults.addAll(countersignatureService.sign(
+            faults.addAll(ownKeySignatureService.sign(
                     Long.parseLong(one.group(1)), Long.parseLong(one.group(2)), one.group(3)));
         }
         return tell("ownkey.signed", faults);
@@ -93,7 +93,7 @@ public class OwnKeySigningBean {
 
     public @Nullable String decline(String submission) {
         return submission.matches("[0-9]{1,18}")
-                ? tell("ownkey.declined", countersignatureService.decline(Long.parseLong(submission)))
+                ? tell("ownkey.declined", ownKeySignatureService.decline(Long.parseLong(submission)))
                 : consolePageContext.refuse(consolePageContext.say("ownkey.not-waiting"));
     }
 

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.geo.AreaListInput;
+import com.jitrace.app.governance.PartnerAdmissionApplication;
 import com.jitrace.app.governance.PartnerInvitationService;
-import com.jitrace.app.governance.PartnerRequest;
 import com.jitrace.app.governance.tier.AuthorisationPreset;
 import com.jitrace.app.governance.tier.PartnerAdmissionService;
 import com.jitrace.app.governance.tier.PartnerAdmitter;
@@ -110,7 +110,7 @@ public class NewPartnerBean {
     /** The partners that wait for the operators. */
     public List<String> requests() {
         return partnerInvitationService.requests().stream()
-                .filter(one -> one.state() != PartnerRequest.State.ADMITTED)
+                .filter(one -> one.state() != PartnerAdmissionApplication.State.ADMITTED)
                 .map(one -> one.partner() + ": " + consolePageContext.say("partners.request." + one.state()))
                 .toList();
     }

@@ -5,7 +5,7 @@ import com.jitrace.app.governance.tier.AuthorisationPreset;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
-import com.jitrace.app.organisation.partner.PartnerEntry;
+import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.web.console.input.ChoiceSource;
 import com.jitrace.app.web.console.insight.ProductList;
@@ -84,7 +84,7 @@ public class PartnerChoices {
     public ChoiceSource source() {
         return (typed, countMax) -> ChoiceSource.labels(
                 directory().search(typed).limit(countMax),
-                PartnerEntry::party,
+                PartnerDirectoryEntry::party,
                 entry -> entry.asAddressee().label());
     }
 

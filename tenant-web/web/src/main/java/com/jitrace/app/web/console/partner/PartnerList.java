@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.partner;
 import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.web.console.insight.DisplayTexts;
+import com.jitrace.app.web.console.insight.PartyPlaceAndTimeWording;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -18,17 +18,17 @@ import java.util.Map;
 public class PartnerList {
     private final AuthorisationService authorisationService;
     private final ProductListQueries productListQueries;
-    private final DisplayTexts displayTexts;
+    private final PartyPlaceAndTimeWording partyPlaceAndTimeWording;
     private final Map<String, List<Row>> byParty = new HashMap<>();
 
     @Inject
     PartnerList(
             AuthorisationService authorisationService,
             ProductListQueries productListQueries,
-            DisplayTexts displayTexts) {
+            PartyPlaceAndTimeWording partyPlaceAndTimeWording) {
         this.authorisationService = authorisationService;
         this.productListQueries = productListQueries;
-        this.displayTexts = displayTexts;
+        this.partyPlaceAndTimeWording = partyPlaceAndTimeWording;
     }
 
     /**
@@ -67,12 +67,12 @@ public class PartnerList {
         return new Row(
                 auth.id(),
                 auth.toParty(),
-                displayTexts.party(auth.toParty()),
-                displayTexts.allowed(
+                partyPlaceAndTimeWording.party(auth.toParty()),
+                partyPlaceAndTimeWording.allowed(
                         auth,
                         auth.products().stream()
                                 .map(id -> goods.getOrDefault(id, id))
                                 .toList()),
-                displayTexts.state(auth));
+                partyPlaceAndTimeWording.state(auth));
     }
 }

@@ -5,10 +5,10 @@ import com.jitrace.app.governance.tier.PartnerTreeService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.PartnerDetails;
-import com.jitrace.app.web.console.insight.DisplayTexts;
+import com.jitrace.app.web.console.insight.PartyPlaceAndTimeWording;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.list.RowSource;
+import com.jitrace.app.web.console.list.DatabasePagedListSource;
 import com.jitrace.app.web.console.list.TreeModelFactory;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -24,7 +24,7 @@ import org.primefaces.model.TreeNode;
 @RequestScoped
 public class PartnerTreePage {
     private final PartnerTreeService partnerTreeService;
-    private final DisplayTexts displayTexts;
+    private final PartyPlaceAndTimeWording partyPlaceAndTimeWording;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
     private @Nullable List<PartnerTreeService.TierRow> opened;
@@ -34,18 +34,18 @@ public class PartnerTreePage {
     @Inject
     PartnerTreePage(
             PartnerTreeService partnerTreeService,
-            DisplayTexts displayTexts,
+            PartyPlaceAndTimeWording partyPlaceAndTimeWording,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext,
             CurrentUser user) {
         this.user = user;
         this.partnerTreeService = partnerTreeService;
-        this.displayTexts = displayTexts;
+        this.partyPlaceAndTimeWording = partyPlaceAndTimeWording;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
     }
 
-    public RowSource<PartnerTreeService.TierRow> rows() {
+    public DatabasePagedListSource<PartnerTreeService.TierRow> rows() {
         return partnerTreeService::page;
     }
 
@@ -90,8 +90,9 @@ public class PartnerTreePage {
     public String regions(PartnerTreeService.TierRow row) {
         return row.territory().contains("*")
                 ? consolePageContext.say("partners.everywhere")
-                : displayTexts.some(
-                        row.territory().stream().map(displayTexts::region).toList());
+                : partyPlaceAndTimeWording.some(row.territory().stream()
+                        .map(partyPlaceAndTimeWording::region)
+                        .toList());
     }
 
     /** All its places, as the import reads them back. */

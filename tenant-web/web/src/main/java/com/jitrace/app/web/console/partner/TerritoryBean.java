@@ -4,7 +4,7 @@ import com.jitrace.app.geo.AreaListInput;
 import com.jitrace.app.governance.territory.TerritoryPeriod;
 import com.jitrace.app.governance.territory.TerritoryService;
 import com.jitrace.app.web.console.form.SaveResultMessages;
-import com.jitrace.app.web.console.insight.DisplayTexts;
+import com.jitrace.app.web.console.insight.PartyPlaceAndTimeWording;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
@@ -27,7 +27,7 @@ public class TerritoryBean {
     public record Row(String places, String days, String state) {}
 
     private final TerritoryService territories;
-    private final DisplayTexts displayTexts;
+    private final PartyPlaceAndTimeWording partyPlaceAndTimeWording;
     private final SaveResultMessages saveResultMessages;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
@@ -39,13 +39,13 @@ public class TerritoryBean {
     @Inject
     TerritoryBean(
             TerritoryService territories,
-            DisplayTexts displayTexts,
+            PartyPlaceAndTimeWording partyPlaceAndTimeWording,
             SaveResultMessages saveResultMessages,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext,
             Clock clock) {
         this.territories = territories;
-        this.displayTexts = displayTexts;
+        this.partyPlaceAndTimeWording = partyPlaceAndTimeWording;
         this.saveResultMessages = saveResultMessages;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
@@ -71,7 +71,9 @@ public class TerritoryBean {
                                 period.areas().stream().sorted().toList(),
                                 consolePageContext.text().language()),
                 consolePageContext.say(
-                        "territory.days", displayTexts.day(period.from()), displayTexts.day(period.until())),
+                        "territory.days",
+                        partyPlaceAndTimeWording.day(period.from()),
+                        partyPlaceAndTimeWording.day(period.until())),
                 period.isInForce(now) ? "in-force" : period.lasts(now) ? "later" : "over");
     }
 

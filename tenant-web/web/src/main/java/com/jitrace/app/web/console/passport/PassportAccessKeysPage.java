@@ -3,8 +3,8 @@ package com.jitrace.app.web.console.passport;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
-import com.jitrace.app.passport.grant.PassportGrant;
-import com.jitrace.app.passport.grant.PassportGrantService;
+import com.jitrace.app.passport.grant.PassportAccessKey;
+import com.jitrace.app.passport.grant.PassportAccessKeyService;
 import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class PassportAccessKeysPage {
-    private final PassportGrantService passportGrantService;
+    private final PassportAccessKeyService passportAccessKeyService;
     private final SaveResultMessages saveResultMessages;
     private final CurrentUser user;
     private final PageAddress pageAddress;
@@ -31,16 +31,16 @@ public class PassportAccessKeysPage {
     private String days = "365";
     private String key = "";
     private final Map<AccessGrantor, Boolean> suspended = new HashMap<>();
-    private @Nullable List<PassportGrant> grants;
+    private @Nullable List<PassportAccessKey> grants;
 
     @Inject
     PassportAccessKeysPage(
-            PassportGrantService passportGrantService,
+            PassportAccessKeyService passportAccessKeyService,
             SaveResultMessages saveResultMessages,
             CurrentUser user,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext) {
-        this.passportGrantService = passportGrantService;
+        this.passportAccessKeyService = passportAccessKeyService;
         this.saveResultMessages = saveResultMessages;
         this.user = user;
         this.pageAddress = pageAddress;
@@ -51,14 +51,14 @@ public class PassportAccessKeysPage {
         return user.required().has(Role.BRAND_ADMIN);
     }
 
-    public List<PassportGrant> grants() {
+    public List<PassportAccessKey> grants() {
         if (grants == null) {
-            grants = passportGrantService.list(pageAddress.text("q"), 0);
+            grants = passportAccessKeyService.list(pageAddress.text("q"), 0);
         }
         return grants;
     }
 
-    public String audienceOf(PassportGrant grant) {
+    public String audienceOf(PassportAccessKey grant) {
         return consolePageContext.say("passports.audience." + grant.getAudience());
     }
 
@@ -68,10 +68,10 @@ public class PassportAccessKeysPage {
     }
 
     public @Nullable String grant() {
-        return switch (passportGrantService.grant(
+        return switch (passportAccessKeyService.grant(
                 holder, audience, subject, days.matches("[0-9]{1,9}") ? Integer.parseInt(days) : 0)) {
-            case PassportGrantService.NotGranted not -> saveResultMessages.refuse(not.faults());
-            case PassportGrantService.Granted granted -> {
+            case PassportAccessKeyService.NotGranted not -> saveResultMessages.refuse(not.faults());
+            case PassportAccessKeyService.Granted granted -> {
                 key = granted.key();
                 grants = null;
                 yield null;
@@ -79,19 +79,20 @@ public class PassportAccessKeysPage {
         };
     }
 
-    public boolean isSuspended(PassportGrant grant) {
-        return suspended.computeIfAbsent(grant.getGrantor(), grantor -> passportGrantService.isSuspended(grant));
+    public boolean isSuspended(PassportAccessKey grant) {
+        return suspended.computeIfAbsent(grant.getGrantor(), grantor -> passportAccessKeyService.isSuspended(grant));
     }
 
     public String confirm(String id) {
         return consolePageContext.go(
                 "passportkeys",
-                passportGrantService.confirm(id) ? "passports.grant-confirmed" : "passports.revoked-already");
+                passportAccessKeyService.confirm(id) ? "passports.grant-confirmed" : "passports.revoked-already");
     }
 
     public String revoke(String id) {
         return consolePageContext.go(
-                "passportkeys", passportGrantService.revoke(id) ? "passports.revoked" : "passports.revoked-already");
+                "passportkeys",
+                passportAccessKeyService.revoke(id) ? "passports.revoked" : "passports.revoked-already");
     }
 
     public String getHolder() {

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.passport;
 
-import com.jitrace.app.passport.author.PassportPermit;
-import com.jitrace.app.passport.author.PassportPermitService;
+import com.jitrace.app.passport.author.PassportWritePermit;
+import com.jitrace.app.passport.author.PassportWritePermitService;
 import com.jitrace.app.passport.writing.PassportService;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.web.console.insight.DisplayNameLookup;
@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
 public class PassportPermitBean {
     private String party = "";
     private boolean modelsAndLots;
-    private @Nullable List<PassportPermit> permits;
+    private @Nullable List<PassportWritePermit> permits;
 
     /** @param id the pack and the chapter */
     public record OfferedChapter(String id, String title, String pack, List<String> fields) {}
 
-    private final PassportPermitService passportPermitService;
+    private final PassportWritePermitService passportWritePermitService;
     private final PassportService passportService;
     private final DisplayNameLookup displayNameLookup;
     private final PageAddress pageAddress;
@@ -35,31 +35,31 @@ public class PassportPermitBean {
 
     @Inject
     PassportPermitBean(
-            PassportPermitService passportPermitService,
+            PassportWritePermitService passportWritePermitService,
             PassportService passportService,
             DisplayNameLookup displayNameLookup,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext) {
-        this.passportPermitService = passportPermitService;
+        this.passportWritePermitService = passportWritePermitService;
         this.passportService = passportService;
         this.displayNameLookup = displayNameLookup;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
     }
 
-    public List<PassportPermit> permits() {
+    public List<PassportWritePermit> permits() {
         if (permits == null) {
-            permits = passportPermitService.all();
+            permits = passportWritePermitService.all();
         }
         return permits;
     }
 
-    public String partner(PassportPermit permit) {
+    public String partner(PassportWritePermit permit) {
         return displayNameLookup.party(permit.party());
     }
 
     /** The chapters in which it has fields. */
-    public String scope(PassportPermit permit) {
+    public String scope(PassportWritePermit permit) {
         return chapters().stream()
                 .filter(one -> one.pack().equals(permit.pack()) && !Collections.disjoint(one.fields(), permit.fields()))
                 .map(one -> one.title() + " ("
@@ -89,7 +89,7 @@ public class PassportPermitBean {
         List<OfferedChapter> ticked = chapters().stream().filter(this::isTicked).toList();
         return ticked.stream().map(OfferedChapter::pack).distinct().count() != 1
                 ? consolePageContext.refuse(consolePageContext.say("passports.permit-chapters"))
-                : store(new PassportPermit(
+                : store(new PassportWritePermit(
                         party,
                         ticked.getFirst().pack(),
                         ticked.stream().flatMap(one -> one.fields().stream()).toList(),
@@ -97,11 +97,11 @@ public class PassportPermitBean {
     }
 
     public @Nullable String endPermit(String partner) {
-        return store(new PassportPermit(partner, "", List.of(), false));
+        return store(new PassportWritePermit(partner, "", List.of(), false));
     }
 
-    private @Nullable String store(PassportPermit permit) {
-        List<FieldFault> faults = passportPermitService.permit(permit);
+    private @Nullable String store(PassportWritePermit permit) {
+        List<FieldFault> faults = passportWritePermitService.permit(permit);
         return faults.isEmpty()
                 ? consolePageContext.go("passportkeys", "passports.permit-saved")
                 : consolePageContext.refuse(faults.getFirst().in(consolePageContext.text()));

@@ -6,7 +6,7 @@ import com.jitrace.app.passport.reading.PassportListService;
 import com.jitrace.app.web.console.insight.DisplayNameLookup;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.list.RowSource;
+import com.jitrace.app.web.console.list.DatabasePagedListSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -39,7 +39,7 @@ public class PassportsPage {
         this.consolePageContext = consolePageContext;
     }
 
-    public RowSource<PassportLine> rows() {
+    public DatabasePagedListSource<PassportLine> rows() {
         return query -> passportListService.page(query).load(this::lines);
     }
 

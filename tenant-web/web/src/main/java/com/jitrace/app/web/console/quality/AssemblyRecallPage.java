@@ -36,7 +36,7 @@ public class AssemblyRecallPage {
         }
         Optional<RecallNotice> notice = wordsForm.notice(reason, remedy);
         if (notice.isEmpty()) {
-            return consolePageContext.refuse(consolePageContext.say("recalls.words", RecallsPage.CHARACTERS_MAX));
+            return consolePageContext.refuse(consolePageContext.say("recalls.words", RecallRequestPage.CHARACTERS_MAX));
         }
         AssemblyRecallService.Asking asking = assemblyRecallService.ask(of.trim(), notice.get());
         return asking instanceof AssemblyRecallService.Asked asked

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.quality;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.supply.quality.FaultDescription;
+import com.jitrace.app.supply.quality.DefectAndRemedyText;
 import com.jitrace.app.supply.quality.FaultSeverity;
 import com.jitrace.app.supply.quality.QualityClaimService;
 import com.jitrace.app.supply.quality.QualityNoticeService;
@@ -54,12 +54,14 @@ public class NewQualityNoticePage {
     }
 
     public @Nullable String give() {
-        FaultDescription finding;
+        DefectAndRemedyText finding;
         try {
-            finding = new FaultDescription(words.trim(), remedy.trim(), FaultSeverity.valueOf(severity));
+            finding = new DefectAndRemedyText(words.trim(), remedy.trim(), FaultSeverity.valueOf(severity));
         } catch (IllegalArgumentException e) {
             return consolePageContext.refuse(consolePageContext.say(
-                    "quality.words", FaultDescription.WORDS_CHARACTERS_MAX, FaultDescription.REMEDY_CHARACTERS_MAX));
+                    "quality.words",
+                    DefectAndRemedyText.WORDS_CHARACTERS_MAX,
+                    DefectAndRemedyText.REMEDY_CHARACTERS_MAX));
         }
         QualityNoticeService.Outcome outcome = qualityNoticeService.give(getOf(), finding);
         if (outcome instanceof QualityNoticeService.NotGiven not) {

@@ -40,7 +40,7 @@ public class QualityNoticeHandlingBean {
     public @Nullable String recall() {
         Optional<RecallNotice> notice = wordsForm.notice(reason, remedy);
         if (notice.isEmpty()) {
-            return consolePageContext.refuse(consolePageContext.say("recalls.words", RecallsPage.CHARACTERS_MAX));
+            return consolePageContext.refuse(consolePageContext.say("recalls.words", RecallRequestPage.CHARACTERS_MAX));
         }
         return tell(qualityNoticeHandlingService.askRecall(page.id(), notice.get()), "quality.recall-done");
     }

@@ -10,7 +10,7 @@ import com.jitrace.app.supply.quality.QualityNoticeViewService;
 import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.web.console.insight.DisplayNameLookup;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
-import com.jitrace.app.web.console.trace.ImpactWording;
+import com.jitrace.app.web.console.trace.FaultImpactWording;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class QualityNoticePage {
     private final QualityNoticeViewService qualityNoticeViewService;
-    private final ImpactWording impactWording;
+    private final FaultImpactWording faultImpactWording;
     private final CurrentUser user;
     private final ConsolePageContext consolePageContext;
     private final DisplayNameLookup displayNameLookup;
@@ -32,12 +32,12 @@ public class QualityNoticePage {
     @Inject
     QualityNoticePage(
             QualityNoticeViewService qualityNoticeViewService,
-            ImpactWording impactWording,
+            FaultImpactWording faultImpactWording,
             CurrentUser user,
             ConsolePageContext consolePageContext,
             DisplayNameLookup displayNameLookup) {
         this.qualityNoticeViewService = qualityNoticeViewService;
-        this.impactWording = impactWording;
+        this.faultImpactWording = faultImpactWording;
         this.user = user;
         this.consolePageContext = consolePageContext;
         this.displayNameLookup = displayNameLookup;
@@ -122,8 +122,8 @@ public class QualityNoticePage {
         return view().orElseThrow().goods().items().size() > QualityNoticeGoods.STRETCHES_MAX;
     }
 
-    public List<ImpactWording.Line> lines() {
-        return isGiven() ? List.of() : impactWording.of(qualityNoticeViewService.reach(view().orElseThrow()));
+    public List<FaultImpactWording.Line> lines() {
+        return isGiven() ? List.of() : faultImpactWording.of(qualityNoticeViewService.reach(view().orElseThrow()));
     }
 
     public List<Step> steps() {

@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.recall.RecalledSale;
 import com.jitrace.app.supply.recall.RecalledSaleService;
-import com.jitrace.app.web.console.insight.DisplayTexts;
+import com.jitrace.app.web.console.insight.PartyPlaceAndTimeWording;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public class RecalledSaleList {
     private final RecalledSaleService sales;
     private final CurrentUser user;
-    private final DisplayTexts displayTexts;
+    private final PartyPlaceAndTimeWording partyPlaceAndTimeWording;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
     private @Nullable List<RecalledSale> rows;
@@ -30,12 +30,12 @@ public class RecalledSaleList {
     RecalledSaleList(
             RecalledSaleService sales,
             CurrentUser user,
-            DisplayTexts displayTexts,
+            PartyPlaceAndTimeWording partyPlaceAndTimeWording,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext) {
         this.sales = sales;
         this.user = user;
-        this.displayTexts = displayTexts;
+        this.partyPlaceAndTimeWording = partyPlaceAndTimeWording;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
     }
@@ -79,6 +79,6 @@ public class RecalledSaleList {
     }
 
     public String seller(RecalledSale sale) {
-        return displayTexts.party(sale.seller());
+        return partyPlaceAndTimeWording.party(sale.seller());
     }
 }

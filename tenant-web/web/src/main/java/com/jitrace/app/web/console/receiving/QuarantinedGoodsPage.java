@@ -5,8 +5,8 @@ import com.jitrace.app.supply.receiving.GateReturnService;
 import com.jitrace.app.supply.receiving.WaitingPartQueries;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
+import com.jitrace.app.web.console.list.DatabasePagedListSource;
 import com.jitrace.app.web.console.list.ListUrlState;
-import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -38,7 +38,7 @@ public class QuarantinedGoodsPage {
         this.pageAddress = pageAddress;
     }
 
-    public RowSource<WaitingPartQueries.WaitingPart> rows() {
+    public DatabasePagedListSource<WaitingPartQueries.WaitingPart> rows() {
         return waitingPartQueries::page;
     }
 

@@ -7,8 +7,8 @@ import com.jitrace.app.goods.movement.MovementRoles;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.list.RowSource;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.app.web.console.list.DatabasePagedListSource;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -41,7 +41,7 @@ public class EpcisCapturesPage {
         this.movementRoles = movementRoles;
     }
 
-    public RowSource<PendingEpcisEventService.OpenDocument> documents() {
+    public DatabasePagedListSource<PendingEpcisEventService.OpenDocument> documents() {
         return pendingEpcisEventService::page;
     }
 
@@ -74,7 +74,7 @@ public class EpcisCapturesPage {
     }
 
     public boolean offersSales(PendingEpcisEventService.OpenDocument document) {
-        return !document.customers().isEmpty() && movementRoles.allow(AuthorisedAct.SELL);
+        return !document.customers().isEmpty() && movementRoles.allow(AuthorisableAct.SELL);
     }
 
     /** What it means to record the shipments of the document in the address as sales. */

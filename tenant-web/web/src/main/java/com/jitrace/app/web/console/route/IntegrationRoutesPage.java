@@ -8,7 +8,7 @@ import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.exchange.route.RouteTransportKind;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.list.RowSource;
+import com.jitrace.app.web.console.list.DatabasePagedListSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -95,7 +95,7 @@ public class IntegrationRoutesPage {
         return route.state().ranAt() == 0 ? "new" : "ok";
     }
 
-    public RowSource<RouteReceipt> receipts() {
+    public DatabasePagedListSource<RouteReceipt> receipts() {
         return query -> integrationRouteControlService.receipts(
                 pageAddress.text("id"), pageAddress.text("tab").equals("failed"), query);
     }

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.route;
 
 import com.jitrace.app.exchange.epcis.capture.PendingEpcisEventService;
 import com.jitrace.app.exchange.route.order.ShopOrderPackingService;
-import com.jitrace.app.insight.stock.OrganisationUsageQueries;
+import com.jitrace.app.insight.stock.OrganisationFeaturesInUseQueries;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
@@ -18,7 +18,7 @@ import java.util.List;
 class RouteTodoSource implements TodoSource {
     private final IntegrationRoutesPage integrationRoutesPage;
     private final ShopOrderPackingService shopOrderPackingService;
-    private final OrganisationUsageQueries organisationUsageQueries;
+    private final OrganisationFeaturesInUseQueries organisationFeaturesInUseQueries;
     private final ConsolePageContext consolePageContext;
     private final PendingEpcisEventService pendingEpcisEventService;
 
@@ -26,13 +26,13 @@ class RouteTodoSource implements TodoSource {
     RouteTodoSource(
             IntegrationRoutesPage integrationRoutesPage,
             ShopOrderPackingService shopOrderPackingService,
-            OrganisationUsageQueries organisationUsageQueries,
+            OrganisationFeaturesInUseQueries organisationFeaturesInUseQueries,
             ConsolePageContext consolePageContext,
             PendingEpcisEventService pendingEpcisEventService) {
         this.pendingEpcisEventService = pendingEpcisEventService;
         this.integrationRoutesPage = integrationRoutesPage;
         this.shopOrderPackingService = shopOrderPackingService;
-        this.organisationUsageQueries = organisationUsageQueries;
+        this.organisationFeaturesInUseQueries = organisationFeaturesInUseQueries;
         this.consolePageContext = consolePageContext;
     }
 
@@ -58,7 +58,7 @@ class RouteTodoSource implements TodoSource {
             all.add(new Todo(consolePageContext.say("captures.task", documents), "/console/captures.xhtml", true));
         }
         long open = PageAccess.allows("/console/orders.xhtml", who)
-                        && organisationUsageQueries.profile().orders()
+                        && organisationFeaturesInUseQueries.profile().orders()
                 ? shopOrderPackingService.countOpen()
                 : 0;
         if (open > 0) {

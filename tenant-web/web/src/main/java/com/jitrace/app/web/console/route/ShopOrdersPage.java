@@ -7,8 +7,8 @@ import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.layout.PageWarnings;
-import com.jitrace.app.web.console.list.RowSource;
+import com.jitrace.app.web.console.layout.PostRecordingWarnings;
+import com.jitrace.app.web.console.list.DatabasePagedListSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -24,23 +24,23 @@ public class ShopOrdersPage {
     private String region = "";
     private @Nullable List<ShopOrder> chosen;
     private final ShopOrderPackingService shopOrderPackingService;
-    private final PageWarnings warnings;
+    private final PostRecordingWarnings postRecordingWarnings;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
 
     @Inject
     ShopOrdersPage(
             ShopOrderPackingService shopOrderPackingService,
-            PageWarnings warnings,
+            PostRecordingWarnings postRecordingWarnings,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext) {
         this.shopOrderPackingService = shopOrderPackingService;
-        this.warnings = warnings;
+        this.postRecordingWarnings = postRecordingWarnings;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
     }
 
-    public RowSource<ShopOrder> orders() {
+    public DatabasePagedListSource<ShopOrder> orders() {
         return query -> pageAddress.text("id").isEmpty()
                 ? shopOrderPackingService.page(!pageAddress.text("tab").equals("packed"), query)
                 : ListRows.of(chosen(), query);
@@ -71,7 +71,7 @@ public class ShopOrdersPage {
     public @Nullable String pack() {
         return switch (shopOrderPackingService.pack(pageAddress.text("id"), GoodsSelection.Codes.of(codes), region)) {
             case ShopOrderPackingService.Packed packed -> {
-                warnings.keep(packed.sale().findings().stream()
+                postRecordingWarnings.keep(packed.sale().findings().stream()
                         .map(finding ->
                                 finding.text().in(consolePageContext.text().language()))
                         .toList());

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.seal;
 
-import com.jitrace.app.channel.casework.CodeCheckViewService;
-import com.jitrace.app.consumer.hiddencode.SealSettingService;
+import com.jitrace.app.channel.casework.CodeCheckHistoryViewService;
+import com.jitrace.app.consumer.hiddencode.OpenedItemSettingService;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class UnsealingBean {
 
-    private final SealSettingService sealSettingService;
-    private final CodeCheckViewService codeCheckViewService;
+    private final OpenedItemSettingService openedItemSettingService;
+    private final CodeCheckHistoryViewService codeCheckHistoryViewService;
     private final CurrentUser user;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
@@ -28,13 +28,13 @@ public class UnsealingBean {
 
     @Inject
     UnsealingBean(
-            SealSettingService sealSettingService,
-            CodeCheckViewService codeCheckViewService,
+            OpenedItemSettingService openedItemSettingService,
+            CodeCheckHistoryViewService codeCheckHistoryViewService,
             CurrentUser user,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext) {
-        this.sealSettingService = sealSettingService;
-        this.codeCheckViewService = codeCheckViewService;
+        this.openedItemSettingService = openedItemSettingService;
+        this.codeCheckHistoryViewService = codeCheckHistoryViewService;
         this.user = user;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
@@ -43,7 +43,7 @@ public class UnsealingBean {
     /** "" unless it is an opened item of the user's brand. */
     public String sentence() {
         if (sentence == null) {
-            sentence = item().flatMap(item -> sealSettingService.findOpened(item.ref(), item.first()))
+            sentence = item().flatMap(item -> openedItemSettingService.findOpened(item.ref(), item.first()))
                     .flatMap(verdict -> new VerdictWording(verdict, consolePageContext.text()).opened())
                     .orElse("");
         }
@@ -55,7 +55,7 @@ public class UnsealingBean {
     }
 
     public @Nullable String withdraw() {
-        return item().filter(item -> sealSettingService.withdraw(item.ref(), item.first()))
+        return item().filter(item -> openedItemSettingService.withdraw(item.ref(), item.first()))
                         .isPresent()
                 ? consolePageContext.go("item?code=" + pageAddress.encoded(pageAddress.text("code")), "seal.withdrawn")
                 : consolePageContext.refuse(consolePageContext.say("seal.not-opened"));
@@ -63,7 +63,9 @@ public class UnsealingBean {
 
     private Optional<ItemNumberRange> item() {
         return isChangeable() || user.required().has(Role.BRAND_USER)
-                ? codeCheckViewService.find(pageAddress.text("code")).map(CodeCheckViewService.CodeChecks::item)
+                ? codeCheckHistoryViewService
+                        .find(pageAddress.text("code"))
+                        .map(CodeCheckHistoryViewService.CodeChecks::item)
                 : Optional.empty();
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.site;
 
 import com.google.zxing.WriterException;
-import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.ownership.OwnerRequestRefusalReason;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.ownership.PurchaseReceiptCodeService;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -37,8 +37,8 @@ public class ReceiptCodeBean {
                 pictures = List.of(QrPicture.of(issued.value().url().reveal()));
             case OwnerRequestResult.Refused<PurchaseReceiptCodeService.ReceiptCode> refused -> {
                 consolePageContext.refuse(consolePageContext.say("m.refused." + refused.reason()));
-                if (refused.reason() == OwnerRefusal.HIDDEN_CODE_NEEDED
-                        || refused.reason() == OwnerRefusal.HIDDEN_CODE) {
+                if (refused.reason() == OwnerRequestRefusalReason.HIDDEN_CODE_NEEDED
+                        || refused.reason() == OwnerRequestRefusalReason.HIDDEN_CODE) {
                     // a scanner would send the form again before the hidden code is typed
                     code = scanned;
                 }

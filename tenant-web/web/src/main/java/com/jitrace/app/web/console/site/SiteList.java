@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.organisation.site.SiteStaffService;
-import com.jitrace.app.web.console.insight.DisplayTexts;
+import com.jitrace.app.web.console.insight.PartyPlaceAndTimeWording;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public class SiteList {
     private final SiteService siteService;
     private final SiteStaffService siteStaffService;
-    private final DisplayTexts displayTexts;
+    private final PartyPlaceAndTimeWording partyPlaceAndTimeWording;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
     private @Nullable List<Site> all;
@@ -33,12 +33,12 @@ public class SiteList {
     SiteList(
             SiteService siteService,
             SiteStaffService siteStaffService,
-            DisplayTexts displayTexts,
+            PartyPlaceAndTimeWording partyPlaceAndTimeWording,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext) {
         this.siteService = siteService;
         this.siteStaffService = siteStaffService;
-        this.displayTexts = displayTexts;
+        this.partyPlaceAndTimeWording = partyPlaceAndTimeWording;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
     }
@@ -81,7 +81,7 @@ public class SiteList {
     /** The partner that runs it, or who listed it; "" for an own site. */
     public String owner(Site site) {
         if (!site.party().isEmpty()) {
-            return displayTexts.party(site.party());
+            return partyPlaceAndTimeWording.party(site.party());
         }
         return site.editable() ? "" : consolePageContext.say("sites.by-brand");
     }
@@ -94,7 +94,7 @@ public class SiteList {
     }
 
     public String staffNames(Site site) {
-        return displayTexts.some(
+        return partyPlaceAndTimeWording.some(
                 staff(site).stream().map(TeamService.Member::name).toList());
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.site;
 
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.goods.movement.ShopSaleService;
+import com.jitrace.app.goods.movement.TillSaleService;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class TillPage {
-    private final ShopSaleService shopSaleService;
+    private final TillSaleService tillSaleService;
     private final MovementResultMessages movementResultMessages;
     private final ConsolePageContext consolePageContext;
     private String code = "";
@@ -24,10 +24,10 @@ public class TillPage {
 
     @Inject
     TillPage(
-            ShopSaleService shopSaleService,
+            TillSaleService tillSaleService,
             MovementResultMessages movementResultMessages,
             ConsolePageContext consolePageContext) {
-        this.shopSaleService = shopSaleService;
+        this.tillSaleService = tillSaleService;
         this.movementResultMessages = movementResultMessages;
         this.consolePageContext = consolePageContext;
     }
@@ -35,7 +35,7 @@ public class TillPage {
     /** Name and place of the person's shop, or "". */
     public String shop() {
         if (shop == null) {
-            shop = shopSaleService
+            shop = tillSaleService
                     .shop()
                     .map(site -> site.name() + " · "
                             + Regions.withCity(
@@ -51,12 +51,12 @@ public class TillPage {
     public @Nullable String sell() {
         GoodsSelection.Codes scanned = GoodsSelection.Codes.of(code);
         code = "";
-        return movementResultMessages.tell("sell", "sell", shopSaleService.sell(scanned, Optional.empty()));
+        return movementResultMessages.tell("sell", "sell", tillSaleService.sell(scanned, Optional.empty()));
     }
 
     public @Nullable String takeBack() {
         return movementResultMessages.tell(
-                "sell", "return", shopSaleService.takeBack(GoodsSelection.Codes.of(returned)));
+                "sell", "return", tillSaleService.takeBack(GoodsSelection.Codes.of(returned)));
     }
 
     public String getCode() {

@@ -2,8 +2,8 @@ package com.jitrace.app.web.console.supplier;
 
 import com.jitrace.app.goods.media.MediaUploadService;
 import com.jitrace.app.supply.part.PartFileService;
-import com.jitrace.app.supply.part.SupplierPartService;
-import com.jitrace.app.supply.registration.PartRecordProblem;
+import com.jitrace.app.supply.part.SupplierPartNumberService;
+import com.jitrace.app.supply.registration.PartRecordFaultCode;
 import com.jitrace.app.supply.registration.PartRegistrationService;
 import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.supply.specification.SpecificationCharacteristic;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public class PartRecordsPage {
     private static final int TEMPLATES_MAX = 5;
 
-    private final SupplierPartService supplierPartService;
+    private final SupplierPartNumberService supplierPartNumberService;
     private final PartRegistrationService partRegistrationService;
     private final ConsolePageContext consolePageContext;
     private final PartFileService partFileService;
@@ -49,17 +49,17 @@ public class PartRecordsPage {
     private final PlaceForm place = new PlaceForm();
 
     private @Nullable UploadedFormFile paper;
-    private @Nullable List<SupplierPartService.Offer> offers;
+    private @Nullable List<SupplierPartNumberService.Offer> offers;
     private @Nullable List<PartFilesBean.Row> drawings;
 
     @Inject
     PartRecordsPage(
-            SupplierPartService supplierPartService,
+            SupplierPartNumberService supplierPartNumberService,
             PartRegistrationService partRegistrationService,
             ConsolePageContext consolePageContext,
             PartFileService partFileService,
             PlaceField placeField) {
-        this.supplierPartService = supplierPartService;
+        this.supplierPartNumberService = supplierPartNumberService;
         this.partRegistrationService = partRegistrationService;
         this.consolePageContext = consolePageContext;
         this.partFileService = partFileService;
@@ -73,13 +73,13 @@ public class PartRecordsPage {
         offer = named.matches("[0-9a-f]{32}-[0-9a-f]{32}") ? named : "";
     }
 
-    private static String key(SupplierPartService.Offer one) {
+    private static String key(SupplierPartNumberService.Offer one) {
         return one.party() + "-" + one.part().product();
     }
 
-    private List<SupplierPartService.Offer> offers() {
+    private List<SupplierPartNumberService.Offer> offers() {
         if (offers == null) {
-            offers = supplierPartService.offers();
+            offers = supplierPartNumberService.offers();
         }
         return offers;
     }
@@ -90,12 +90,12 @@ public class PartRecordsPage {
                 .toList();
     }
 
-    private Optional<SupplierPartService.Offer> chosen() {
+    private Optional<SupplierPartNumberService.Offer> chosen() {
         return offers().stream().filter(one -> key(one).equals(offer)).findFirst();
     }
 
     /** The chosen part number, or else the first few. */
-    public List<SupplierPartService.Offer> templateOffers() {
+    public List<SupplierPartNumberService.Offer> templateOffers() {
         return chosen().map(List::of)
                 .orElseGet(() -> offers().stream().limit(TEMPLATES_MAX).toList());
     }
@@ -124,7 +124,7 @@ public class PartRecordsPage {
         return drawings;
     }
 
-    private List<PartFilesBean.Row> drawings(SupplierPartService.Offer offer) {
+    private List<PartFilesBean.Row> drawings(SupplierPartNumberService.Offer offer) {
         return offer.part().specification().attachments().stream()
                 .map(drawing -> new PartFilesBean.Row(
                         drawing.title(),
@@ -197,7 +197,7 @@ public class PartRecordsPage {
         String where = consolePageContext.items(fault.field().isEmpty() ? fault.value() : fault.field());
         consolePageContext.refuse((where.isEmpty() ? "" : where + ": ")
                 + consolePageContext.say(
-                        PartRecordProblem.of(fault) == PartRecordProblem.CELLS
+                        PartRecordFaultCode.of(fault) == PartRecordFaultCode.CELLS
                                 ? "part.pieces-bad"
                                 : fault.why().key(),
                         SpecificationCharacteristic.asDrawn(fault.suggestion())));

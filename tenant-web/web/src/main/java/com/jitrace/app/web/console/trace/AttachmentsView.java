@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.trace;
 import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.supply.attachment.AttachmentRow;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -29,7 +29,7 @@ public class AttachmentsView {
     }
 
     private List<AttachmentRow> read(String item) {
-        ItemName name = ItemName.parse(item);
+        ItemReference name = ItemReference.parse(item);
         return attachmentReader.ofItems(name.batch(), new ItemStateRun.Span(name.index(), name.index()));
     }
 }

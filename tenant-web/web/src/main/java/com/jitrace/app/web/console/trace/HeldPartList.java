@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.trace;
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.trace.HeldPartService;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
-import com.jitrace.app.web.console.list.RowSource;
+import com.jitrace.app.web.console.list.DatabasePagedListSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -29,7 +29,7 @@ public class HeldPartList {
         this.consolePageContext = consolePageContext;
     }
 
-    public RowSource<HeldPartService.HeldPart> rows() {
+    public DatabasePagedListSource<HeldPartService.HeldPart> rows() {
         return heldParts::page;
     }
 

@@ -4,10 +4,10 @@ import com.jitrace.app.extension.LabelledValue;
 import com.jitrace.app.extension.PackStepService;
 import com.jitrace.app.geo.ImplausibleTravel;
 import com.jitrace.app.supply.source.PartSource;
-import com.jitrace.app.supply.trace.ObservationService;
-import com.jitrace.app.sync.readmodel.ItemEvent;
-import com.jitrace.app.sync.readmodel.PartnerReportedSteps;
-import com.jitrace.app.sync.readmodel.UnitEvent;
+import com.jitrace.app.supply.trace.JourneyStepObservationService;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
+import com.jitrace.app.sync.readmodel.MovementOnBehalfDetector;
+import com.jitrace.app.sync.readmodel.UnitHistoryStep;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.insight.DisplayNameLookup;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -27,7 +27,7 @@ public class ItemJourneyView {
     private static final String OBSERVE = "observe";
 
     private final DisplayNameLookup displayNameLookup;
-    private final ObservationService observationService;
+    private final JourneyStepObservationService journeyStepObservationService;
     private final PackStepService packStepService;
     private final PartSourceView sources;
     private final ConsolePageContext consolePageContext;
@@ -35,19 +35,19 @@ public class ItemJourneyView {
     @Inject
     ItemJourneyView(
             DisplayNameLookup displayNameLookup,
-            ObservationService observationService,
+            JourneyStepObservationService journeyStepObservationService,
             PackStepService packStepService,
             PartSourceView sources,
             ConsolePageContext consolePageContext) {
         this.sources = sources;
         this.packStepService = packStepService;
         this.displayNameLookup = displayNameLookup;
-        this.observationService = observationService;
+        this.journeyStepObservationService = journeyStepObservationService;
         this.consolePageContext = consolePageContext;
     }
 
     /** What happened, with the values of industry packs. */
-    String what(List<ItemEvent> way, int index) {
+    String what(List<ItemJourneyStep> way, int index) {
         Language language = consolePageContext.text().language();
         Optional<PackStepService.StoredStep> stored = packStepService.stored(way.get(index), language);
         return stored.flatMap(PackStepService.StoredStep::label)
@@ -61,7 +61,7 @@ public class ItemJourneyView {
     }
 
     /** The labels and hashes of a step's files. */
-    List<LabelledValue> files(ItemEvent step) {
+    List<LabelledValue> files(ItemJourneyStep step) {
         return packStepService
                 .stored(step, consolePageContext.text().language())
                 .map(PackStepService.StoredStep::files)
@@ -69,8 +69,8 @@ public class ItemJourneyView {
     }
 
     /** For a step whose signer has not made the part: a stand-in's registration, or what a customer has entered for its supplier. */
-    private Optional<String> ofSupplier(List<ItemEvent> way, int index) {
-        ItemEvent step = way.get(index);
+    private Optional<String> ofSupplier(List<ItemJourneyStep> way, int index) {
+        ItemJourneyStep step = way.get(index);
         boolean registers = step.act().equals("commission");
         boolean announces = step.isToItself()
                 && index > 0
@@ -84,9 +84,9 @@ public class ItemJourneyView {
     }
 
     /** The chain has parts that stay at a gate as a shipment to oneself, and a refusal as a receipt and a shipment back. */
-    private String movement(List<ItemEvent> way, int index) {
-        ItemEvent step = way.get(index);
-        String partner = new PartnerReportedSteps(way).partner(index);
+    private String movement(List<ItemJourneyStep> way, int index) {
+        ItemJourneyStep step = way.get(index);
+        String partner = new MovementOnBehalfDetector(way).partner(index);
         if (!partner.isEmpty() && !step.act().equals("pack") && step.sender().equals(step.author())) {
             return consolePageContext.say("way.for-partner." + step.act(), displayNameLookup.party(partner));
         }
@@ -116,8 +116,8 @@ public class ItemJourneyView {
     }
 
     /** Whether the step ships the item to the party from which it came. */
-    private static boolean isReturn(List<ItemEvent> way, int index) {
-        ItemEvent step = way.get(index);
+    private static boolean isReturn(List<ItemJourneyStep> way, int index) {
+        ItemJourneyStep step = way.get(index);
         return step.act().equals("ship")
                 && way.subList(0, index).reversed().stream()
                         .filter(before -> before.act().equals("ship") && !before.isToItself())
@@ -127,13 +127,13 @@ public class ItemJourneyView {
                         .isPresent();
     }
 
-    String what(UnitEvent step) {
+    String what(UnitHistoryStep step) {
         return act(step.act(), step.leafIndex());
     }
 
     /** Other programs can write kinds of observations for which there are no words here. */
     public String act(String act, long leaf) {
-        Optional<String> kind = act.equals(OBSERVE) ? observationService.read(leaf) : Optional.empty();
+        Optional<String> kind = act.equals(OBSERVE) ? journeyStepObservationService.read(leaf) : Optional.empty();
         return kind.map(code -> consolePageContext.text().has("observed." + code)
                         ? consolePageContext.say("observed." + code)
                         : consolePageContext.say("way.observed", code))
@@ -145,7 +145,7 @@ public class ItemJourneyView {
      *
      * @return a sentence by the index of its event in the journey, from 0
      */
-    Map<Integer, String> jumps(List<ItemEvent> way) {
+    Map<Integer, String> jumps(List<ItemJourneyStep> way) {
         Map<Integer, String> said = new HashMap<>();
         ImplausibleTravel.in(way.stream()
                         .map(event -> new ImplausibleTravel.Step(event.region(), event.happenedAt()))

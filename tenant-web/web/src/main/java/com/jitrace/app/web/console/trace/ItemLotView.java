@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.trace;
 
-import com.jitrace.app.insight.stock.LotLabelLookup;
+import com.jitrace.app.insight.stock.PrintedLotNumberLookup;
 import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 public class ItemLotView {
     private @Nullable String label;
     private final ItemViewPage page;
-    private final LotLabelLookup lotLabelLookup;
+    private final PrintedLotNumberLookup printedLotNumberLookup;
 
     @Inject
-    ItemLotView(ItemViewPage page, LotLabelLookup lotLabelLookup) {
+    ItemLotView(ItemViewPage page, PrintedLotNumberLookup printedLotNumberLookup) {
         this.page = page;
-        this.lotLabelLookup = lotLabelLookup;
+        this.printedLotNumberLookup = printedLotNumberLookup;
     }
 
     /** Its printed number, or "". */
@@ -26,7 +26,7 @@ public class ItemLotView {
         if (label == null) {
             label = page.isItem()
                     ? ItemNumberRange.read(page.number())
-                            .flatMap(item -> lotLabelLookup.of(item.ref(), item.first()))
+                            .flatMap(item -> printedLotNumberLookup.of(item.ref(), item.first()))
                             .orElse("")
                     : "";
         }

@@ -2,8 +2,8 @@ package com.jitrace.app.web.console.trace;
 
 import com.jitrace.app.supply.trace.ItemStateCounts;
 import com.jitrace.app.supply.trace.Trace;
+import com.jitrace.app.supply.trace.TraceAffectedItemCountService;
 import com.jitrace.app.supply.trace.TraceNode;
-import com.jitrace.app.supply.trace.TraceWarningService;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.web.console.insight.DisplayNameLookup;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -22,25 +22,25 @@ import org.jspecify.annotations.Nullable;
 class ItemStateWording {
     private final DisplayNameLookup displayNameLookup;
     private final ConsolePageContext consolePageContext;
-    private final TraceWarningService traceWarningService;
-    private @Nullable Map<Integer, TraceWarningService.Warning> warnings;
+    private final TraceAffectedItemCountService traceAffectedItemCountService;
+    private @Nullable Map<Integer, TraceAffectedItemCountService.Warning> warnings;
 
     @Inject
     ItemStateWording(
             DisplayNameLookup displayNameLookup,
             ConsolePageContext consolePageContext,
-            TraceWarningService traceWarningService) {
+            TraceAffectedItemCountService traceAffectedItemCountService) {
         this.displayNameLookup = displayNameLookup;
         this.consolePageContext = consolePageContext;
-        this.traceWarningService = traceWarningService;
+        this.traceAffectedItemCountService = traceAffectedItemCountService;
     }
 
     /** How many items of a stop are held or recalled. A request has one trace, whose warnings are read once. */
-    TraceWarningService.Warning warning(Trace trace, TraceNode node) {
+    TraceAffectedItemCountService.Warning warning(Trace trace, TraceNode node) {
         if (warnings == null) {
-            warnings = traceWarningService.of(trace);
+            warnings = traceAffectedItemCountService.of(trace);
         }
-        return warnings.getOrDefault(node.id(), new TraceWarningService.Warning(0, 0, 0));
+        return warnings.getOrDefault(node.id(), new TraceAffectedItemCountService.Warning(0, 0, 0));
     }
 
     String of(ItemStateCounts standings) {

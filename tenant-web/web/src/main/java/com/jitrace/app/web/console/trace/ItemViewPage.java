@@ -9,13 +9,13 @@ import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
 import com.jitrace.app.supply.trace.ItemStateCounts;
 import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.supply.trace.TraceService;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.PartnerReportedSteps;
-import com.jitrace.app.web.console.form.ItemNumberConversion;
+import com.jitrace.app.sync.readmodel.MovementOnBehalfDetector;
+import com.jitrace.app.web.console.form.ItemNumberIndexConverter;
 import com.jitrace.app.web.console.insight.DisplayNameLookup;
-import com.jitrace.app.web.console.insight.DisplayTexts;
+import com.jitrace.app.web.console.insight.PartyPlaceAndTimeWording;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -39,7 +39,7 @@ public class ItemViewPage {
 
     private final VisibleItemService visibleItemService;
     private final GoodsInCustodyService goodsInCustodyService;
-    private final DisplayTexts displayTexts;
+    private final PartyPlaceAndTimeWording partyPlaceAndTimeWording;
     private final ConsolePageContext consolePageContext;
 
     @Inject
@@ -69,11 +69,11 @@ public class ItemViewPage {
     ItemViewPage(
             VisibleItemService visibleItemService,
             GoodsInCustodyService goodsInCustodyService,
-            DisplayTexts displayTexts,
+            PartyPlaceAndTimeWording partyPlaceAndTimeWording,
             ConsolePageContext consolePageContext) {
         this.visibleItemService = visibleItemService;
         this.goodsInCustodyService = goodsInCustodyService;
-        this.displayTexts = displayTexts;
+        this.partyPlaceAndTimeWording = partyPlaceAndTimeWording;
         this.consolePageContext = consolePageContext;
     }
 
@@ -135,7 +135,7 @@ public class ItemViewPage {
     }
 
     public String place() {
-        return displayTexts.region(item().map(known -> ItemStateCounts.place(known.state()))
+        return partyPlaceAndTimeWording.region(item().map(known -> ItemStateCounts.place(known.state()))
                 .or(() -> unit().map(view -> view.unit().custody().place()))
                 .orElse(""));
     }
@@ -171,7 +171,8 @@ public class ItemViewPage {
     public String number() {
         return located()
                 .map(one -> one.ref() + " "
-                        + ItemNumberConversion.of(one.span().first(), one.span().last()))
+                        + ItemNumberIndexConverter.of(
+                                one.span().first(), one.span().last()))
                 .orElse("");
     }
 
@@ -236,24 +237,24 @@ public class ItemViewPage {
                                 itemJourneyView.what(event),
                                 who(event.author()),
                                 who(event.toParty()),
-                                displayTexts.region(view.region(event)),
+                                partyPlaceAndTimeWording.region(view.region(event)),
                                 event.blockTime(),
                                 ""))
                         .toList()))
                 .orElse(List.of());
     }
 
-    private List<Step> steps(List<ItemEvent> journey) {
+    private List<Step> steps(List<ItemJourneyStep> journey) {
         Map<Integer, String> jumps = itemJourneyView.jumps(journey);
         return IntStream.range(0, journey.size())
-                .filter(i -> !new PartnerReportedSteps(journey).isMeans(i))
+                .filter(i -> !new MovementOnBehalfDetector(journey).isMeans(i))
                 .mapToObj(i -> {
-                    ItemEvent event = journey.get(i);
+                    ItemJourneyStep event = journey.get(i);
                     return new Step(
                             itemJourneyView.what(journey, i),
                             who(event.author()),
                             event.isToItself() ? "" : who(event.toParty()),
-                            event.region().isEmpty() ? "" : displayTexts.region(event.region()),
+                            event.region().isEmpty() ? "" : partyPlaceAndTimeWording.region(event.region()),
                             event.happenedAt(),
                             jumps.getOrDefault(i, ""));
                 })
@@ -261,7 +262,7 @@ public class ItemViewPage {
     }
 
     private String who(String party) {
-        return party.isEmpty() ? "" : displayTexts.party(party);
+        return party.isEmpty() ? "" : partyPlaceAndTimeWording.party(party);
     }
 
     public String getCode() {

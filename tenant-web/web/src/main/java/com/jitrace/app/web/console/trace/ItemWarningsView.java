@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.trace;
 
+import com.jitrace.app.consumer.report.ProblemReportFilter;
 import com.jitrace.app.consumer.report.ProblemReportHandlingService;
-import com.jitrace.app.consumer.report.ReportFilter;
-import com.jitrace.app.consumer.report.ReportStatus;
+import com.jitrace.app.consumer.report.ProblemReportStatus;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.geo.CheckLocation;
@@ -77,8 +77,8 @@ public class ItemWarningsView {
         boolean reads = user.required().has(Role.BRAND_ADMIN) || user.required().has(Role.BRAND_USER);
         return !reads
                 ? List.of()
-                : problemReportHandlingService.all(new ReportFilter("", "", "", code.value()), 0).stream()
-                        .filter(report -> report.status() != ReportStatus.CLOSED
+                : problemReportHandlingService.all(new ProblemReportFilter("", "", "", code.value()), 0).stream()
+                        .filter(report -> report.status() != ProblemReportStatus.CLOSED
                                 && report.subject().serial().equals(code.value()))
                         .map(report -> new Said(
                                 consolePageContext.say(

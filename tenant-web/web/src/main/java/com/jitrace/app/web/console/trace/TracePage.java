@@ -6,11 +6,11 @@ import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.trace.FaultImpactSummary;
 import com.jitrace.app.supply.trace.ItemStateCounts;
 import com.jitrace.app.supply.trace.Trace;
+import com.jitrace.app.supply.trace.TraceAffectedItemCountService;
 import com.jitrace.app.supply.trace.TraceNode;
 import com.jitrace.app.supply.trace.TraceService;
-import com.jitrace.app.supply.trace.TraceWarningService;
 import com.jitrace.app.sync.readmodel.InstalledPartRange;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.web.console.insight.DisplayNameLookup;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.list.TreeModelFactory;
@@ -43,7 +43,7 @@ public class TracePage {
     private PartRecordsView partRecordsView;
 
     @Inject
-    private ImpactWording impactWording;
+    private FaultImpactWording faultImpactWording;
 
     @Inject
     private ItemStateWording itemStateWording;
@@ -86,7 +86,7 @@ public class TracePage {
             String place,
             String bond,
             boolean sealed,
-            TraceWarningService.Warning warning,
+            TraceAffectedItemCountService.Warning warning,
             List<String> further) {}
 
     public String of() {
@@ -183,7 +183,7 @@ public class TracePage {
     /** The journey of the item at which the trace starts. */
     public List<Step> way() {
         if (way == null) {
-            List<ItemEvent> told = start().isPresent() ? traceService.readWay(of()) : List.of();
+            List<ItemJourneyStep> told = start().isPresent() ? traceService.readWay(of()) : List.of();
             Map<Integer, String> jumps = itemJourneyView.jumps(told);
             way = IntStream.range(0, told.size())
                     .mapToObj(i -> new Step(
@@ -234,8 +234,8 @@ public class TracePage {
     }
 
     public String drawing() {
-        List<GenealogyDrawing.Stop> stops = trace().map(Trace::nodes).orElse(List.of()).stream()
-                .map(node -> new GenealogyDrawing.Stop(
+        List<TraceTreeDrawing.Stop> stops = trace().map(Trace::nodes).orElse(List.of()).stream()
+                .map(node -> new TraceTreeDrawing.Stop(
                         node.before(),
                         node.depth(),
                         row(node).what()
@@ -251,7 +251,7 @@ public class TracePage {
                         node.content() instanceof TraceNode.Sealed,
                         !node.together()))
                 .toList();
-        return GenealogyDrawing.of(stops, heading(), consolePageContext.say("trace.twin"));
+        return TraceTreeDrawing.of(stops, heading(), consolePageContext.say("trace.twin"));
     }
 
     public TreeNode<Row> tree() {
@@ -363,8 +363,8 @@ public class TracePage {
                 : "";
     }
 
-    public List<ImpactWording.Line> lines() {
-        return reach().map(impactWording::of).orElse(List.of());
+    public List<FaultImpactWording.Line> lines() {
+        return reach().map(faultImpactWording::of).orElse(List.of());
     }
 
     public boolean isCut() {

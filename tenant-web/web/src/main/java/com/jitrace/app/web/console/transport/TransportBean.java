@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.transport;
 import com.google.zxing.WriterException;
 import com.jitrace.app.goods.transport.DriverLinkService;
 import com.jitrace.app.goods.transport.ForwarderDetails;
-import com.jitrace.app.goods.transport.OpenShipment;
+import com.jitrace.app.goods.transport.ShipmentWithoutTransport;
 import com.jitrace.app.goods.transport.Transport;
 import com.jitrace.app.goods.transport.TransportService;
 import com.jitrace.app.organisation.partner.PartnerLookup;
@@ -32,7 +32,7 @@ public class TransportBean {
     private String number = "";
     private boolean byAir;
     private List<ShownLink> made = List.of();
-    private @Nullable List<OpenShipment> shipments;
+    private @Nullable List<ShipmentWithoutTransport> shipments;
 
     public record ShownLink(String url, QrPicture picture) {}
 
@@ -71,7 +71,7 @@ public class TransportBean {
     }
 
     /** The page's filter narrows them down. */
-    public List<OpenShipment> shipments() {
+    public List<ShipmentWithoutTransport> shipments() {
         if (shipments == null) {
             String text = SpellingNormaliser.fold(pageAddress.text("q"));
             shipments = transportService.openShipments().stream()
@@ -83,7 +83,7 @@ public class TransportBean {
         return shipments;
     }
 
-    public boolean isTicked(OpenShipment shipment) {
+    public boolean isTicked(ShipmentWithoutTransport shipment) {
         return pageAddress.texts("shipment").contains(String.valueOf(shipment.id()));
     }
 

@@ -16,7 +16,7 @@ import com.jitrace.app.web.console.flow.TransportRouteMap;
 import com.jitrace.app.web.console.insight.DisplayNameLookup;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.list.RowSource;
+import com.jitrace.app.web.console.list.DatabasePagedListSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -56,7 +56,7 @@ public class TransportsPage {
         this.clock = clock;
     }
 
-    public RowSource<Transport> rows() {
+    public DatabasePagedListSource<Transport> rows() {
         return query -> ItemNumberRange.read(query.text())
                 .filter(ItemNumberRange::isOne)
                 .map(item -> transportQueries.of(ItemSet.of(item.ref(), item.first(), item.last())))

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.publicpage.trust;
 
-import com.jitrace.app.governance.customer.PublicLicenceService;
+import com.jitrace.app.governance.customer.PublicLicenceUsageService;
 import com.jitrace.app.governance.legal.LegalText;
 import com.jitrace.app.sync.chainstatus.PublicChainFacts;
-import com.jitrace.chain.gateway.NetworkState;
+import com.jitrace.chain.gateway.ChainNetworkStatus;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,10 +14,10 @@ import java.util.Optional;
  * @param licences empty on a closed chain
  */
 public record ChainTrustPage(
-        NetworkState network,
+        ChainNetworkStatus network,
         List<PublicChainFacts.BlockLine> blocks,
         Optional<LegalText> runners,
-        Optional<PublicLicenceService.LicencePage> licences,
+        Optional<PublicLicenceUsageService.LicencePage> licences,
         int number,
         String checkerHash,
         String javaCheckerHash) {}

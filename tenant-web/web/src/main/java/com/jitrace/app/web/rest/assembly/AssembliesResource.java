@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.assembly;
 
-import com.jitrace.app.goods.lot.MaterialUnit;
+import com.jitrace.app.goods.lot.MaterialMeasureUnit;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
@@ -13,11 +13,11 @@ import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.SubmissionAccepted;
+import com.jitrace.app.web.rest.assembly.AssemblyBenchRequest.AssemblyRequest;
+import com.jitrace.app.web.rest.assembly.AssemblyBenchRequest.PartRemovalRequest;
+import com.jitrace.app.web.rest.assembly.AssemblyBenchRequest.PieceCountRequest;
+import com.jitrace.app.web.rest.assembly.AssemblyBenchRequest.ScrapRequest;
 import com.jitrace.app.web.rest.assembly.AssemblyFields.CountedPieces;
-import com.jitrace.app.web.rest.assembly.BenchRequest.AssemblyRequest;
-import com.jitrace.app.web.rest.assembly.BenchRequest.PartRemovalRequest;
-import com.jitrace.app.web.rest.assembly.BenchRequest.PieceCountRequest;
-import com.jitrace.app.web.rest.assembly.BenchRequest.ScrapRequest;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -130,7 +130,7 @@ public class AssembliesResource {
 
             Optional<String> tolerance) {
         static BillLine of(BillOfMaterialView.Line line) {
-            MaterialUnit unit = line.unit();
+            MaterialMeasureUnit unit = line.unit();
             return new BillLine(
                     line.part(),
                     unit.whole(line.quantity()),
@@ -251,7 +251,7 @@ public class AssembliesResource {
     @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "saveBillOfMaterial", summary = "Save a new version of a bill of material")
     @APIResponseSchema(value = BillAnswer.class, responseCode = "201")
-    public Response design(@PathParam("product") String product, BillRequest request) {
+    public Response design(@PathParam("product") String product, BillOfMaterialRequest request) {
         return switch (billOfMaterialService.save(product, request.billLines(billOfMaterialService::unit))) {
             case BillOfMaterialService.Saved saved ->
                 Response.status(Response.Status.CREATED)

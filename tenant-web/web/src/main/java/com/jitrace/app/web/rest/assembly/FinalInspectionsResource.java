@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.assembly;
 
-import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.extension.BrandOwnRulePack;
 import com.jitrace.app.goods.movement.MovementRuleResult;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.assembly.FinalInspectionService;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.rest.FindingResponse;
+import com.jitrace.app.web.rest.IndustryPackFindingResponse;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
@@ -41,7 +41,7 @@ public class FinalInspectionsResource {
             @Schema(description = "A remark of up to 300 characters")
             Optional<String> words) {}
 
-    public record FinalCheckFindings(List<FindingResponse> findings) {}
+    public record FinalCheckFindings(List<IndustryPackFindingResponse> findings) {}
 
     @Inject
     private FinalInspectionService finalInspectionService;
@@ -62,9 +62,9 @@ public class FinalInspectionsResource {
                 finalInspectionService.release(request.codes(), request.words().orElse(""));
         // a program that was written before own rules expects 204 whatever a pack finds
         if (ruling.refusals().isEmpty()
-                && ruling.findings().stream().anyMatch(finding -> finding.pack().equals(OwnRules.PACK))) {
+                && ruling.findings().stream().anyMatch(finding -> finding.pack().equals(BrandOwnRulePack.PACK))) {
             return Response.ok(new FinalCheckFindings(ruling.findings().stream()
-                            .map(finding -> FindingResponse.of(finding, language.chosen()))
+                            .map(finding -> IndustryPackFindingResponse.of(finding, language.chosen()))
                             .toList()))
                     .build();
         }

@@ -1,12 +1,12 @@
 package com.jitrace.app.web.rest.assembly;
 
-import com.jitrace.app.goods.lot.MaterialUnit;
+import com.jitrace.app.goods.lot.MaterialMeasureUnit;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.supply.assembly.MaterialUnitService;
+import com.jitrace.app.supply.assembly.MaterialMeasureUnitService;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -28,16 +28,16 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class MaterialsResource {
     public record UnitOfMaterial(
-            @Schema(description = "The product's id") String product, MaterialUnit unit) {}
+            @Schema(description = "The product's id") String product, MaterialMeasureUnit unit) {}
 
     @Inject
-    private MaterialUnitService materialUnitService;
+    private MaterialMeasureUnitService materialMeasureUnitService;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     @Operation(operationId = "listMaterials", summary = "List materials and their units")
     public List<UnitOfMaterial> all() {
-        return materialUnitService.all().stream()
+        return materialMeasureUnitService.all().stream()
                 .map(one -> new UnitOfMaterial(one.product(), one.unit()))
                 .toList();
     }
@@ -51,7 +51,7 @@ public class MaterialsResource {
             description = "Before it has a lot or is on a bill.")
     @APIResponse(responseCode = "204", description = "Stored")
     public Response set(UnitOfMaterial request) {
-        List<FieldFault> faults = materialUnitService.setUnit(request.product(), request.unit());
-        return faults.isEmpty() ? Response.noContent().build() : ListResponse.refused(faults);
+        List<FieldFault> faults = materialMeasureUnitService.setUnit(request.product(), request.unit());
+        return faults.isEmpty() ? Response.noContent().build() : ListChangeResponse.refused(faults);
     }
 }

@@ -42,7 +42,7 @@ public class TraceResource {
             String of,
 
             @Schema(description = "At most 200 stops on 10 levels")
-            List<TraceStop> nodes,
+            List<AssemblyTraceNode> nodes,
 
             @Schema(description = "Stops were left out; a trace from one of the last stops continues")
             boolean more,
@@ -53,7 +53,7 @@ public class TraceResource {
             return new TraceAnswer(
                     trace.title(),
                     trace.nodes().stream()
-                            .map(node -> TraceStop.of(node, sources))
+                            .map(node -> AssemblyTraceNode.of(node, sources))
                             .toList(),
                     trace.more(),
                     trace.deeper());
@@ -89,8 +89,9 @@ public class TraceResource {
     @GET
     @Path("reach")
     @Operation(operationId = "getTraceReach", summary = "Count how far goods have spread")
-    public TraceReach reach(@QueryParam("of") @Parameter(required = true, description = GOODS) @Nullable String of) {
-        return TraceReach.of(traceService.readReach(named(of)).orElseThrow(RequestValidation::notFound));
+    public WhereUsedTotals reach(
+            @QueryParam("of") @Parameter(required = true, description = GOODS) @Nullable String of) {
+        return WhereUsedTotals.of(traceService.readReach(named(of)).orElseThrow(RequestValidation::notFound));
     }
 
     @GET

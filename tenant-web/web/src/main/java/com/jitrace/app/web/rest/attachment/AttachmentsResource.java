@@ -11,12 +11,12 @@ import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.supply.attachment.AttachmentRequest;
 import com.jitrace.app.supply.attachment.AttachmentService;
 import com.jitrace.app.table.SaveResult;
-import com.jitrace.app.web.rest.ArchiveParameter;
-import com.jitrace.app.web.rest.ColumnParameters;
-import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.ImportColumnParameters;
+import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
-import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.rest.ZipUploadParameter;
+import com.jitrace.app.web.security.operation.RequestBodySizeLimit;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -67,7 +67,7 @@ public class AttachmentsResource {
             @Schema(description = "If several products have a lot with this label")
             Optional<String> gtin,
 
-            @Schema(description = AttachmentParameters.PARTY)
+            @Schema(description = AttachmentSheetParameters.PARTY)
             Optional<String> party) {}
 
     public record AttachmentKindAnswer(
@@ -98,7 +98,8 @@ public class AttachmentsResource {
             description = "Newest first, with the withdrawn ones. A supplier gets those that it attached.")
     @APIResponseSchema(value = AttachmentResponse[].class, responseCode = "200")
     public Response list(
-            @QueryParam("party") @DefaultValue("") @Parameter(description = AttachmentParameters.PARTY) String party,
+            @QueryParam("party") @DefaultValue("") @Parameter(description = AttachmentSheetParameters.PARTY)
+                    String party,
             @BeanParam PageParameters slice) {
         return slice.list(
                 ROWS_MAX,
@@ -133,15 +134,15 @@ public class AttachmentsResource {
             {"kind": "en10204", "sha256": "4db1fc615cf473bc37dfc807977633aceb8cd7fb0c833bb5d73c024907e657ba",
             "heat": "H4711"}
             """))
-    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
+    @APIResponseSchema(value = ListChangeResponse.class, responseCode = "200")
     public Response attach(AttachmentBody body) {
         if (Stream.of(body.codes(), body.heat(), body.lot())
                         .filter(Optional::isPresent)
                         .count()
                 > 1) {
-            return ListResponse.of(SaveResult.NotStored.of("codes", "attachment.no-subject"));
+            return ListChangeResponse.of(SaveResult.NotStored.of("codes", "attachment.no-subject"));
         }
-        return ListResponse.of(attachmentService.attach(
+        return ListChangeResponse.of(attachmentService.attach(
                 body.party().orElse(""),
                 new AttachmentRequest(
                         0,
@@ -159,7 +160,7 @@ public class AttachmentsResource {
     @Path("imports")
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @RequiredApiScope(ApiKeyScope.CAPTURE)
-    @BodyLimit(mebibytes = 10)
+    @RequestBodySizeLimit(mebibytes = 10)
     @Operation(operationId = "importAttachments", summary = "Attach the files that a sheet names", description = """
             The columns are file, kind, code, heat, supplier, lot and gtin.
 
@@ -178,13 +179,13 @@ public class AttachmentsResource {
             `certificate` then has file names. The brand gets these certificates when the parts are shipped. Its \
             column for the heat is read as the lot. If the sheet has both, the preview asks which counts.\
             """)
-    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
+    @APIResponseSchema(value = ListChangeResponse.class, responseCode = "200")
     public Response take(
-            @BeanParam AttachmentParameters said,
-            @BeanParam ArchiveParameter archive,
-            @BeanParam ColumnParameters columns,
+            @BeanParam AttachmentSheetParameters said,
+            @BeanParam ZipUploadParameter archive,
+            @BeanParam ImportColumnParameters columns,
             byte[] file) {
-        return ListResponse.of(directImportService.take(
+        return ListChangeResponse.of(directImportService.take(
                 columns.in(AttachmentImporter.KIND, archive.in(said.options())), file, Integer.MAX_VALUE));
     }
 

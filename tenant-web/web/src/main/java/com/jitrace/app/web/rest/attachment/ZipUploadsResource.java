@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.RequestBodySizeLimit;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -54,7 +54,7 @@ public class ZipUploadsResource {
     @POST
     @Consumes(MediaType.WILDCARD)
     @RequiredApiScope(ApiKeyScope.CAPTURE)
-    @BodyLimit(mebibytes = 50)
+    @RequestBodySizeLimit(mebibytes = 50)
     @Operation(
             operationId = "uploadArchive",
             summary = "Upload a ZIP file of documents and pictures",

@@ -61,7 +61,7 @@ public class OwnerNewsResource {
         Optional<Language> language = request.language()
                 .map(tag -> Languages.ofConsumer(tag)
                         .orElseThrow(() -> RequestValidation.wrongForm("language", "a tag like fr or zh-CN")));
-        CareResponses.requireDone(brandNewsService.send(
+        AfterSalesRefusalResponses.requireDone(brandNewsService.send(
                 new BrandNewsService.NewsDraft(request.product(), language, request.title(), request.text())));
     }
 }

@@ -44,7 +44,7 @@ public class WarrantiesResource {
             summary = "Set a product's warranty",
             description = "Items keep the warranty with which they were sold.")
     public void set(ProductWarranty request) {
-        CareResponses.requireDone(warrantyService.offer(
+        AfterSalesRefusalResponses.requireDone(warrantyService.offer(
                 request.product(), request.months(), request.terms().orElse("")));
     }
 }

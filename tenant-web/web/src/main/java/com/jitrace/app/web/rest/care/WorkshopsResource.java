@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.care;
 
-import com.jitrace.app.consumer.service.WorkshopService;
+import com.jitrace.app.consumer.service.WorkshopAppointmentService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import jakarta.enterprise.context.RequestScoped;
@@ -34,13 +34,13 @@ public class WorkshopsResource {
             boolean authorised) {}
 
     @Inject
-    private WorkshopService workshopService;
+    private WorkshopAppointmentService workshopAppointmentService;
 
     @GET
     @Operation(operationId = "listWorkshops", summary = "List the workshops")
     public List<WorkshopAnswer> all() {
-        return workshopService.all().stream()
-                .filter(WorkshopService.WorkshopChoice::appointed)
+        return workshopAppointmentService.all().stream()
+                .filter(WorkshopAppointmentService.WorkshopChoice::appointed)
                 .map(one -> new WorkshopAnswer(one.party(), one.name(), one.authorised()))
                 .toList();
     }
@@ -49,9 +49,9 @@ public class WorkshopsResource {
     @Consumes("application/json")
     @Operation(operationId = "setWorkshop", summary = "Appoint or dismiss a workshop")
     public void set(WorkshopRequest request) {
-        CareResponses.requireDone(
+        AfterSalesRefusalResponses.requireDone(
                 request.appointed()
-                        ? workshopService.appoint(request.party())
-                        : workshopService.dismiss(request.party()));
+                        ? workshopAppointmentService.appoint(request.party())
+                        : workshopAppointmentService.dismiss(request.party()));
     }
 }

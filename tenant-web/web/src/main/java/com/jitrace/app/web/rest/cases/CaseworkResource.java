@@ -4,10 +4,10 @@ import com.jitrace.app.channel.casework.CaseDecision;
 import com.jitrace.app.channel.casework.CaseDecisionService;
 import com.jitrace.app.channel.casework.CaseTimelineEntry;
 import com.jitrace.app.channel.casework.CaseworkService;
-import com.jitrace.app.channel.question.PartnerQuestionService;
+import com.jitrace.app.channel.question.AlertPartnerQuestionService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.RequestBodySizeLimit;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -64,7 +64,7 @@ public class CaseworkResource {
     private CaseDecisionService caseDecisionService;
 
     @Inject
-    private PartnerQuestionService partnerQuestionService;
+    private AlertPartnerQuestionService alertPartnerQuestionService;
 
     @POST
     @Path("{id}/assignments")
@@ -87,7 +87,7 @@ public class CaseworkResource {
     @POST
     @Path("{id}/photos")
     @Consumes("*/*")
-    @BodyLimit(mebibytes = 10)
+    @RequestBodySizeLimit(mebibytes = 10)
     @Operation(
             operationId = "addCasePhoto",
             summary = "Add a photo to a case",
@@ -123,7 +123,7 @@ public class CaseworkResource {
     @APIResponse(responseCode = "204", description = "Stored")
     public Response ask(@PathParam("id") String id, CaseQuestionRequest request) {
         return CaseRequestParsing.answer(
-                partnerQuestionService.ask(CaseRequestParsing.id(id), request.words(), request.withItems()));
+                alertPartnerQuestionService.ask(CaseRequestParsing.id(id), request.words(), request.withItems()));
     }
 
     @POST

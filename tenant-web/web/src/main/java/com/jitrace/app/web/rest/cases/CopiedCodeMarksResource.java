@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.cases;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.casework.CaseDecisionService;
 import com.jitrace.app.channel.casework.CaseTimelineEntry;
-import com.jitrace.app.channel.casework.CodeCheckViewService;
+import com.jitrace.app.channel.casework.CodeCheckHistoryViewService;
 import com.jitrace.app.consumer.scananalysis.CodeCopyMark;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -51,7 +51,7 @@ public class CopiedCodeMarksResource {
             List<Long> alerts) {}
 
     @Inject
-    private CodeCheckViewService codeCheckViewService;
+    private CodeCheckHistoryViewService codeCheckHistoryViewService;
 
     @Inject
     private CaseDecisionService caseDecisionService;
@@ -61,7 +61,7 @@ public class CopiedCodeMarksResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public CodeMarkAnswer one(
             @QueryParam("item") @Parameter(required = true, description = ITEM) @Nullable String item) {
-        CodeCheckViewService.CodeChecks code = codeCheckViewService
+        CodeCheckHistoryViewService.CodeChecks code = codeCheckHistoryViewService
                 .find(RequestValidation.text(Optional.ofNullable(item), "item"))
                 .orElseThrow(RequestValidation::notFound);
         return new CodeMarkAnswer(

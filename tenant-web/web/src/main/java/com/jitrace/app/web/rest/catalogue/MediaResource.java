@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.catalogue;
 
 import com.jitrace.app.goods.media.MediaFileFinder;
 import com.jitrace.app.goods.media.MediaUploadService;
-import com.jitrace.app.goods.media.kind.FileFault;
+import com.jitrace.app.goods.media.kind.MediaRefusalReason;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -12,7 +12,7 @@ import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestExceptionMapper;
-import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.RequestBodySizeLimit;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -87,7 +87,7 @@ public class MediaResource {
     @POST
     @Consumes(MediaType.WILDCARD)
     @RequiredApiScope(ApiKeyScope.CATALOGUE)
-    @BodyLimit(mebibytes = 50)
+    @RequestBodySizeLimit(mebibytes = 50)
     @Operation(
             operationId = "uploadMedia",
             summary = "Upload a document or video",
@@ -124,9 +124,9 @@ public class MediaResource {
     }
 
     private static int status(String reason) {
-        if (reason.equals(FileFault.UNKNOWN.key()) || reason.equals(MediaUploadService.NO_DOCUMENT)) {
+        if (reason.equals(MediaRefusalReason.UNKNOWN.key()) || reason.equals(MediaUploadService.NO_DOCUMENT)) {
             return UNSUPPORTED;
-        } else if (reason.equals(FileFault.TOO_LARGE.key())) {
+        } else if (reason.equals(MediaRefusalReason.TOO_LARGE.key())) {
             return TOO_LARGE;
         }
         return reason.equals(MediaUploadService.BUSY) ? UNAVAILABLE : UNPROCESSABLE;

@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestExceptionMapper;
-import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.RequestBodySizeLimit;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -39,7 +39,7 @@ public class PicturesResource {
     @POST
     @Consumes(MediaType.WILDCARD)
     @RequiredApiScope(ApiKeyScope.CATALOGUE)
-    @BodyLimit(mebibytes = 10)
+    @RequestBodySizeLimit(mebibytes = 10)
     @Operation(
             operationId = "uploadPicture",
             summary = "Upload a picture",

@@ -17,14 +17,14 @@ import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.rest.ColumnParameters;
-import com.jitrace.app.web.rest.ListResponse;
-import com.jitrace.app.web.rest.NoteResponse;
+import com.jitrace.app.web.rest.FileReadingRemarkResponse;
+import com.jitrace.app.web.rest.ImportColumnParameters;
+import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.SentRequestFields;
-import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.RequestBodySizeLimit;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -80,7 +80,7 @@ public class ProductsResource {
                             "Left out beside submissions; otherwise how many products got only an SKU, a unit or addresses of pictures")
             Optional<Integer> products,
 
-            Optional<List<NoteResponse>> notes) {}
+            Optional<List<FileReadingRemarkResponse>> notes) {}
 
     public record ProductVersionAnswer(
             int version,
@@ -134,9 +134,9 @@ public class ProductsResource {
     @POST
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @RequiredApiScope(ApiKeyScope.CATALOGUE)
-    @BodyLimit(mebibytes = 10)
+    @RequestBodySizeLimit(mebibytes = 10)
     @Operation(hidden = true)
-    public Response take(@Context HttpHeaders headers, @BeanParam ColumnParameters columns, byte[] file) {
+    public Response take(@Context HttpHeaders headers, @BeanParam ImportColumnParameters columns, byte[] file) {
         DirectImportService.Imported imported = directImportService.take(
                 columns.in(CatalogueImporter.KIND, ImportOptions.NONE), inUtf8(headers, file), Integer.MAX_VALUE);
         return switch (imported.outcome()) {
@@ -235,10 +235,12 @@ public class ProductsResource {
 
     private static Response taken(List<Long> submissions, int changed, List<LocalisableMessage> notes) {
         return submissions.isEmpty()
-                ? Response.ok(new ProductsTaken(Optional.empty(), Optional.of(changed), NoteResponse.of(notes)))
+                ? Response.ok(new ProductsTaken(
+                                Optional.empty(), Optional.of(changed), FileReadingRemarkResponse.of(notes)))
                         .build()
                 : RestResponses.accepted(
-                        new ProductsTaken(Optional.of(submissions), Optional.empty(), NoteResponse.of(notes)),
+                        new ProductsTaken(
+                                Optional.of(submissions), Optional.empty(), FileReadingRemarkResponse.of(notes)),
                         submissions.getFirst());
     }
 
@@ -246,7 +248,7 @@ public class ProductsResource {
         return RestResponses.refused(
                 code,
                 "Nothing was taken over",
-                ListResponse.listed(faults)
+                ListChangeResponse.listed(faults)
                         .map(fault -> new RestResponses.Fault(
                                 (fault.line() == 0 ? "" : "row " + fault.line() + ", ") + fault.field() + ": "
                                         + fault.value(),

@@ -9,13 +9,13 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.organisation.tenancy.ListPage;
+import com.jitrace.app.organisation.tenancy.PagedRows;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.web.rest.ColumnParameters;
-import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.ImportColumnParameters;
+import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
-import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.RequestBodySizeLimit;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -59,7 +59,7 @@ public class TranslationsResource {
     @APIResponseSchema(value = TranslatedText[].class, responseCode = "200")
     public Response all(@BeanParam PageParameters slice) {
         return slice.list(
-                ListPage.ROWS_MAX,
+                PagedRows.ROWS_MAX,
                 offset -> phraseTranslationService
                         .page(ListQuery.skipping(offset))
                         .rows(),
@@ -74,7 +74,7 @@ public class TranslationsResource {
         List<FieldFault> faults = phraseTranslationService.keep(
                 new TranslatedBrandText(text.original(), text.language(), text.translation()));
         if (!faults.isEmpty()) {
-            throw new WebApplicationException(ListResponse.refused(faults));
+            throw new WebApplicationException(ListChangeResponse.refused(faults));
         }
     }
 
@@ -82,15 +82,15 @@ public class TranslationsResource {
     @Path("imports")
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @RequiredApiScope(ApiKeyScope.CATALOGUE)
-    @BodyLimit(mebibytes = 10)
+    @RequestBodySizeLimit(mebibytes = 10)
     @Operation(
             operationId = "importTranslations",
             summary = "Import translations from CSV or XLSX",
             description =
                     "A row has a language, and either gtin, name, description and signs, or original and translation.")
-    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
-    public Response take(@BeanParam ColumnParameters columns, byte[] file) {
-        return ListResponse.of(directImportService.take(
+    @APIResponseSchema(value = ListChangeResponse.class, responseCode = "200")
+    public Response take(@BeanParam ImportColumnParameters columns, byte[] file) {
+        return ListChangeResponse.of(directImportService.take(
                 columns.in(TranslationImporter.KIND, ImportOptions.NONE), file, Integer.MAX_VALUE));
     }
 }

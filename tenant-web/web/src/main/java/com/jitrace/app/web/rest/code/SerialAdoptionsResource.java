@@ -1,10 +1,10 @@
 package com.jitrace.app.web.rest.code;
 
+import com.jitrace.app.goods.adoption.SerialAdoptionPermitService;
 import com.jitrace.app.goods.adoption.SerialAdoptionQueries;
 import com.jitrace.app.goods.adoption.SerialAdoptionService;
 import com.jitrace.app.goods.adoption.SerialImporter;
 import com.jitrace.app.goods.adoption.SerialListOptions;
-import com.jitrace.app.goods.adoption.SerialPermitService;
 import com.jitrace.app.goods.adoption.SerialUploadService;
 import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.organisation.account.Allowed;
@@ -13,11 +13,11 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.table.SaveResult;
-import com.jitrace.app.web.rest.ColumnParameters;
-import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.ImportColumnParameters;
+import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
-import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.RequestBodySizeLimit;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -109,7 +109,7 @@ public class SerialAdoptionsResource {
     private SerialAdoptionQueries serialAdoptionQueries;
 
     @Inject
-    private SerialPermitService serialPermitService;
+    private SerialAdoptionPermitService serialAdoptionPermitService;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
@@ -128,14 +128,14 @@ public class SerialAdoptionsResource {
     @POST
     @Consumes("application/json")
     @RequiredApiScope(ApiKeyScope.CODES)
-    @BodyLimit(mebibytes = 10)
+    @RequestBodySizeLimit(mebibytes = 10)
     @Operation(
             operationId = "adoptSerials",
             summary = "Adopt serials",
             description = "The id is that of the new batch.")
-    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
+    @APIResponseSchema(value = ListChangeResponse.class, responseCode = "200")
     public Response adopt(AdoptionRequest request) {
-        return ListResponse.of(serialAdoptionService.adopt(
+        return ListChangeResponse.of(serialAdoptionService.adopt(
                 request.gtin(),
                 new SerialListOptions(
                         !request.alone().orElse(false), request.random().orElse(false)),
@@ -146,14 +146,14 @@ public class SerialAdoptionsResource {
     @Path("imports")
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @RequiredApiScope(ApiKeyScope.CODES)
-    @BodyLimit(mebibytes = 10)
+    @RequestBodySizeLimit(mebibytes = 10)
     @Operation(
             operationId = "importSerials",
             summary = "Adopt serials from CSV or XLSX",
             description = "The columns are serial and gtin.")
-    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
-    public Response take(@BeanParam SerialParameters said, @BeanParam ColumnParameters columns, byte[] file) {
-        return ListResponse.of(
+    @APIResponseSchema(value = ListChangeResponse.class, responseCode = "200")
+    public Response take(@BeanParam SerialParameters said, @BeanParam ImportColumnParameters columns, byte[] file) {
+        return ListChangeResponse.of(
                 directImportService.take(columns.in(SerialImporter.KIND, said.options()), file, Integer.MAX_VALUE));
     }
 
@@ -162,7 +162,7 @@ public class SerialAdoptionsResource {
     @Consumes("text/csv")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     @RequiredApiScope(ApiKeyScope.CODES)
-    @BodyLimit(mebibytes = 1024)
+    @RequestBodySizeLimit(mebibytes = 1024)
     @Operation(operationId = "uploadSerials", summary = "Adopt up to ten million serials", description = """
             One in each line. A job adopts all of them or none.
 
@@ -186,7 +186,7 @@ public class SerialAdoptionsResource {
             case SaveResult.NotStored not -> {
                 // a client that is still sending would not read the answer
                 list.transferTo(OutputStream.nullOutputStream());
-                yield ListResponse.refused(not.faults());
+                yield ListChangeResponse.refused(not.faults());
             }
         };
     }
@@ -196,7 +196,7 @@ public class SerialAdoptionsResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     @Operation(operationId = "listSerialPermits", summary = "List the products that take serials by EPCIS")
     public List<SerialPermitAnswer> permits() {
-        return serialPermitService.all().stream()
+        return serialAdoptionPermitService.all().stream()
                 .map(one -> new SerialPermitAnswer(
                         one.permit().gtin(),
                         !one.permit().guessable(),
@@ -212,7 +212,7 @@ public class SerialAdoptionsResource {
     @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "permitSerials", summary = "Take a product's serials by EPCIS")
     public List<SerialPermitAnswer> permit(SerialPermitRequest request) {
-        if (!serialPermitService.permit(
+        if (!serialAdoptionPermitService.permit(
                 request.gtin(),
                 request.random().orElse(false),
                 request.partnerSerials().orElse(0L))) {
@@ -227,7 +227,7 @@ public class SerialAdoptionsResource {
     @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "withdrawSerialPermit", summary = "Stop taking a product's serials by EPCIS")
     public List<SerialPermitAnswer> withdraw(@QueryParam("gtin") @DefaultValue("") String gtin) {
-        if (!serialPermitService.withdraw(gtin)) {
+        if (!serialAdoptionPermitService.withdraw(gtin)) {
             throw RequestValidation.wrongForm("gtin", "that of one of your products");
         }
         return permits();

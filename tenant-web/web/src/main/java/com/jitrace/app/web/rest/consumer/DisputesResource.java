@@ -57,7 +57,7 @@ public class DisputesResource {
     @POST
     @RequiredApiScope(ApiKeyScope.READ)
     @Operation(operationId = "openDispute", summary = "Tell the brand that the item was bought new")
-    public DisputeAnswer open(@BeanParam ItemAddress address, DisputeRequest request) {
+    public DisputeAnswer open(@BeanParam ItemPathParameters address, DisputeRequest request) {
         OwnableItem item = ownerRequestSupport.item(address);
         return DisputeAnswer.of(guessProofOfWork.hiddenCode(
                 item,
@@ -70,7 +70,7 @@ public class DisputesResource {
     @Path("readings")
     @RequiredApiScope(ApiKeyScope.READ)
     @Operation(operationId = "readDispute", summary = "Get the stage of a dispute")
-    public DisputeAnswer follow(@BeanParam ItemAddress address, DisputeKey request) {
+    public DisputeAnswer follow(@BeanParam ItemPathParameters address, DisputeKey request) {
         return DisputeAnswer.of(disputeService.follow(ownerRequestSupport.item(address), request.k()));
     }
 
@@ -78,7 +78,7 @@ public class DisputesResource {
     @Path("erasures")
     @RequiredApiScope(ApiKeyScope.READ)
     @Operation(operationId = "eraseDisputeWords", summary = "Erase what the buyer wrote in a dispute")
-    public void erase(@BeanParam ItemAddress address, DisputeKey request) {
+    public void erase(@BeanParam ItemPathParameters address, DisputeKey request) {
         disputeService.eraseWords(ownerRequestSupport.item(address), request.k());
     }
 
@@ -89,7 +89,7 @@ public class DisputesResource {
             operationId = "answerDispute",
             summary = "Answer a dispute as the owner",
             description = "Signed with the act dispute; for is the answer.")
-    public void answer(@BeanParam ItemAddress address, SignedRequest request) {
+    public void answer(@BeanParam ItemPathParameters address, OwnerSignedRequest request) {
         OwnerRequestSupport.granted(disputeService.answer(ownerRequestSupport.item(address), request.signed()));
     }
 }

@@ -2,9 +2,9 @@ package com.jitrace.app.web.rest.consumer;
 
 import com.jitrace.app.consumer.ownership.HiddenCodeUseCounter;
 import com.jitrace.app.consumer.ownership.OwnableItem;
-import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.ownership.OwnerRequestRefusalReason;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
-import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestExceptionMapper;
@@ -62,10 +62,10 @@ public class GuessProofOfWork {
         String from = ClientAddress.of(http);
         demand(hiddenCodes.ask(from, item.id(), solution()), "Too many wrong hidden codes", "Wait one minute.");
         OwnerRequestResult<T> answer = attempt.get();
-        if (answer.equals(OwnerRefusal.HIDDEN_CODE.answer())) {
+        if (answer.equals(OwnerRequestRefusalReason.HIDDEN_CODE.answer())) {
             hiddenCodes.wrong(from, item.id());
         }
-        hiddenCodeUseCounter.count(item, typed, key, PageVisit.of(http.getMethod(), from, http::getHeader));
+        hiddenCodeUseCounter.count(item, typed, key, CheckVisitorData.of(http.getMethod(), from, http::getHeader));
         return answer;
     }
 

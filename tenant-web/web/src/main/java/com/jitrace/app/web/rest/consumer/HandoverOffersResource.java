@@ -68,7 +68,7 @@ public class HandoverOffersResource {
     @Consumes("application/json")
     @RequiredApiScope(ApiKeyScope.READ)
     @Operation(operationId = "openOffer", summary = "Create an invitation to take an item over")
-    public void invite(@BeanParam ItemAddress address, OfferRequest request) {
+    public void invite(@BeanParam ItemPathParameters address, OwnershipOfferRequest request) {
         OwnerRequestSupport.granted(ownerHandoverService.invite(
                 ownerRequestSupport.item(address),
                 request.signed(),
@@ -80,7 +80,7 @@ public class HandoverOffersResource {
     @Consumes("application/json")
     @RequiredApiScope(ApiKeyScope.READ)
     @Operation(operationId = "readOffer", summary = "Get an invitation's expiry and who accepted it")
-    public OfferAnswer read(@BeanParam ItemAddress address, OfferReading request) {
+    public OfferAnswer read(@BeanParam ItemPathParameters address, OfferReading request) {
         OwnerHandoverService.OpenOffer offer = OwnerRequestSupport.granted(
                 ownerHandoverService.find(ownerRequestSupport.item(address), request.invite()));
         return new OfferAnswer(
@@ -92,8 +92,8 @@ public class HandoverOffersResource {
     @Consumes("application/json")
     @RequiredApiScope(ApiKeyScope.READ)
     @Operation(operationId = "acceptOffer", summary = "Accept an invitation to take the item over")
-    @APIResponseSchema(value = OwnerSequenceResponse.class, responseCode = "202")
-    public Response accept(@BeanParam ItemAddress address, OfferAcceptance request) {
+    @APIResponseSchema(value = OwnerActAcceptedResponse.class, responseCode = "202")
+    public Response accept(@BeanParam ItemPathParameters address, OfferAcceptance request) {
         return OwnerRequestSupport.waiting(ownerHandoverService.accept(
                 ownerRequestSupport.item(address),
                 request.invite(),
@@ -108,7 +108,7 @@ public class HandoverOffersResource {
             operationId = "cancelOffer",
             summary = "End an invitation",
             description = "Signed with the act cancel; for is empty.")
-    public void cancel(@BeanParam ItemAddress address, SignedRequest request) {
+    public void cancel(@BeanParam ItemPathParameters address, OwnerSignedRequest request) {
         OwnerRequestSupport.granted(ownerHandoverService.cancel(ownerRequestSupport.item(address), request.signed()));
     }
 
@@ -117,8 +117,8 @@ public class HandoverOffersResource {
     @Consumes("application/json")
     @RequiredApiScope(ApiKeyScope.READ)
     @Operation(operationId = "transferItem", summary = "Hand the item over")
-    @APIResponseSchema(value = OwnerSequenceResponse.class, responseCode = "202")
-    public Response handOver(@BeanParam ItemAddress address, OwnerTransfer request) {
+    @APIResponseSchema(value = OwnerActAcceptedResponse.class, responseCode = "202")
+    public Response handOver(@BeanParam ItemPathParameters address, OwnerTransfer request) {
         return OwnerRequestSupport.waiting(ownerHandoverService.handOver(
                 ownerRequestSupport.item(address), request.invite(), request.k(), request.sig()));
     }

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest.consumer;
 
 import com.jitrace.app.consumer.availability.ScanVerdictService;
-import com.jitrace.app.consumer.scananalysis.PageVisit;
-import com.jitrace.app.consumer.verification.ConsumerLocations;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
+import com.jitrace.app.consumer.verification.ConsumerPlaceCodeParser;
 import com.jitrace.app.consumer.verification.ProvableVerdict;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictJson;
@@ -149,7 +149,7 @@ public class ItemVerdictsResource {
             """)
     @APIResponseSchema(value = VerdictResponse.class, responseCode = "200")
     public Response verdict(
-            @BeanParam ItemAddress address,
+            @BeanParam ItemPathParameters address,
             @QueryParam("region")
                     @Parameter(
                             description =
@@ -171,7 +171,7 @@ public class ItemVerdictsResource {
                     @Nullable
                     String data,
             @QueryParam("c") @Parameter(description = "The signature in the link of an NFC tap") @Nullable String mac) {
-        UnaryOperator<PageVisit> tapping =
+        UnaryOperator<CheckVisitorData> tapping =
                 visit -> data == null || mac == null || !http.getMethod().equals("GET")
                         ? visit
                         : visit.withTap(scanVerdictService.redeemTap(address.serial(), data, mac, visit));
@@ -207,7 +207,7 @@ public class ItemVerdictsResource {
             sold items can be posted or given away |\
             """)
     @APIResponseSchema(value = VerdictResponse.class, responseCode = "200")
-    public Response check(@BeanParam ItemAddress address, PlaceCheck request) {
+    public Response check(@BeanParam ItemPathParameters address, PlaceCheck request) {
         address.refuseMalformedGtin();
         CheckLocation location = location(request.region(), request.division(), request.near())
                 .orElseGet(() -> CheckLocation.named(area(RequestValidation.text(request.city(), "city"))));
@@ -218,7 +218,7 @@ public class ItemVerdictsResource {
     private static Optional<CheckLocation> location(
             Optional<String> region, Optional<String> division, Optional<List<String>> near) {
         if (near.isPresent()) {
-            return Optional.of(ConsumerLocations.near(near.get())
+            return Optional.of(ConsumerPlaceCodeParser.near(near.get())
                     .orElseThrow(() -> RequestValidation.refuse(
                             "DIVISION",
                             "\"near\" takes 1 to " + NearestTownFinder.CITIES_MAX
@@ -229,7 +229,7 @@ public class ItemVerdictsResource {
             return region.map(CheckLocation::named);
         }
         return Optional.of(
-                ConsumerLocations.ofDivision(division.get())
+                ConsumerPlaceCodeParser.ofDivision(division.get())
                         .filter(named -> AreaHierarchy.contains(region.orElse("*"), named.area()))
                         .orElseThrow(
                                 () -> RequestValidation.refuse(
@@ -263,12 +263,15 @@ public class ItemVerdictsResource {
     }
 
     private Response answer(
-            ItemAddress address, CheckLocation location, Optional<String> language, UnaryOperator<PageVisit> tapping) {
+            ItemPathParameters address,
+            CheckLocation location,
+            Optional<String> language,
+            UnaryOperator<CheckVisitorData> tapping) {
         ProvableVerdict answer = scanVerdictService.checkToProve(
                 address.namedGtin(),
                 address.serial(),
                 location,
-                tapping.apply(PageVisit.of(http.getMethod(), ClientAddress.of(http), http::getHeader)
+                tapping.apply(CheckVisitorData.of(http.getMethod(), ClientAddress.of(http), http::getHeader)
                         .withGuess(GeolocationSources.guess(http))));
         Verdict verdict = answer.verdict();
         if (verdict.state() == VerdictState.UNKNOWN && !verdict.isGuessable()) {

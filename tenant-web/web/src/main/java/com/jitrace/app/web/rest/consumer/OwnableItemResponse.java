@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.ownership.OwnerRequestRefusalReason;
 import com.jitrace.app.consumer.verification.VerdictState;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,7 @@ public record OwnableItemResponse(
 
         Optional<ItemOwnerResponse> owner,
         Optional<DisputeMark> dispute,
-        @Schema(description = "Why no claim can succeed") Optional<OwnerRefusal> notClaimable,
+        @Schema(description = "Why no claim can succeed") Optional<OwnerRequestRefusalReason> notClaimable,
 
         @Schema(description = "Not in a certificate's check: the item's code")
         Optional<String> code,

@@ -82,7 +82,7 @@ public class OwnerClaimsResource {
             operationId = "checkHiddenCode",
             summary = "Compare the hidden code",
             description = "Records nothing, but wrong codes are counted and slow the client down.")
-    public void check(@BeanParam ItemAddress address, HiddenCodeCheck request) {
+    public void check(@BeanParam ItemPathParameters address, HiddenCodeCheck request) {
         OwnableItem item = ownerRequestSupport.item(address);
         OwnerRequestSupport.granted(guessProofOfWork.hiddenCode(
                 item, request.inner(), "", () -> firstOwnerClaimService.checkHiddenCode(item, request.inner())));
@@ -98,8 +98,8 @@ public class OwnerClaimsResource {
             `ALREADY_OWNED` if somebody was first. If the record names no territory, or the holder records nothing, \
             distance alone refuses nothing, but alerts the brand.\
             """)
-    @APIResponseSchema(value = OwnerSequenceResponse.class, responseCode = "202")
-    public Response claim(@BeanParam ItemAddress address, OwnerClaim request) {
+    @APIResponseSchema(value = OwnerActAcceptedResponse.class, responseCode = "202")
+    public Response claim(@BeanParam ItemPathParameters address, OwnerClaim request) {
         OwnableItem item = ownerRequestSupport.item(address);
         return OwnerRequestSupport.waiting(guessProofOfWork.hiddenCode(
                 item,

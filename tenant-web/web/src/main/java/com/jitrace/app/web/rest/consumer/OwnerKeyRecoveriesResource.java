@@ -62,7 +62,7 @@ public class OwnerKeyRecoveriesResource {
     @Consumes("application/json")
     @RequiredApiScope(ApiKeyScope.READ)
     @Operation(operationId = "askForRecovery", summary = "Ask the brand for a new key")
-    public RecoveryAnswer ask(@BeanParam ItemAddress address, RecoveryRequest request) {
+    public RecoveryAnswer ask(@BeanParam ItemPathParameters address, RecoveryRequest request) {
         OwnableItem item = ownerRequestSupport.item(address);
         return RecoveryAnswer.of(guessProofOfWork.hiddenCode(
                 item,
@@ -76,7 +76,7 @@ public class OwnerKeyRecoveriesResource {
     @Consumes("application/json")
     @RequiredApiScope(ApiKeyScope.READ)
     @Operation(operationId = "readRecovery", summary = "Get the stage of a recovery")
-    public RecoveryAnswer follow(@BeanParam ItemAddress address, RecoveryKey request) {
+    public RecoveryAnswer follow(@BeanParam ItemPathParameters address, RecoveryKey request) {
         return RecoveryAnswer.of(ownerKeyRecoveryService.follow(ownerRequestSupport.item(address), request.k()));
     }
 
@@ -85,7 +85,7 @@ public class OwnerKeyRecoveriesResource {
     @Consumes("application/json")
     @RequiredApiScope(ApiKeyScope.READ)
     @Operation(operationId = "cancelRecovery", summary = "Cancel the request for a new key")
-    public void withdraw(@BeanParam ItemAddress address, RecoveryKey request) {
+    public void withdraw(@BeanParam ItemPathParameters address, RecoveryKey request) {
         ownerKeyRecoveryService.withdraw(ownerRequestSupport.item(address), request.k());
     }
 
@@ -97,8 +97,8 @@ public class OwnerKeyRecoveriesResource {
             operationId = "completeRecovery",
             summary = "Finish a recovery",
             description = "Possible 14 days after the brand's announcement.")
-    @APIResponseSchema(value = OwnerSequenceResponse.class, responseCode = "202")
-    public Response finish(@BeanParam ItemAddress address, RecoveryCompletion request) {
+    @APIResponseSchema(value = OwnerActAcceptedResponse.class, responseCode = "202")
+    public Response finish(@BeanParam ItemPathParameters address, RecoveryCompletion request) {
         return OwnerRequestSupport.waiting(
                 ownerKeyRecoveryService.finish(ownerRequestSupport.item(address), request.k(), request.sig()));
     }

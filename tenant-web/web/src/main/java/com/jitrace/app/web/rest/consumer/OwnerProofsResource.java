@@ -54,7 +54,7 @@ public class OwnerProofsResource {
             operationId = "openProofLink",
             summary = "Create a link that proves ownership",
             description = "Signed with the act show; for is up to 120 characters.")
-    public ProofLinkAnswer show(@BeanParam ItemAddress address, SignedRequest request) {
+    public ProofLinkAnswer show(@BeanParam ItemPathParameters address, OwnerSignedRequest request) {
         return new ProofLinkAnswer(OwnerRequestSupport.granted(
                 ownershipProofService.show(ownerRequestSupport.item(address), request.signed())));
     }
@@ -67,7 +67,7 @@ public class OwnerProofsResource {
             operationId = "endProofLink",
             summary = "End a proof link",
             description = "Signed with the act end; for is the link's number.")
-    public void end(@BeanParam ItemAddress address, SignedRequest request) {
+    public void end(@BeanParam ItemPathParameters address, OwnerSignedRequest request) {
         OwnerRequestSupport.granted(ownershipProofService.end(ownerRequestSupport.item(address), request.signed()));
     }
 
@@ -79,7 +79,7 @@ public class OwnerProofsResource {
             operationId = "answerProofChallenge",
             summary = "Answer a viewer's challenge to a proof link",
             description = "Signed with the act answer; for is four digits.")
-    public void answer(@BeanParam ItemAddress address, SignedRequest request) {
+    public void answer(@BeanParam ItemPathParameters address, OwnerSignedRequest request) {
         OwnerRequestSupport.granted(ownershipProofService.answer(ownerRequestSupport.item(address), request.signed()));
     }
 
@@ -101,7 +101,7 @@ public class OwnerProofsResource {
                 @Content(mediaType = "application/vc+jwt")
             })
     public Response certify(
-            @BeanParam ItemAddress address, SignedRequest request, @BeanParam ResponseLanguage language) {
+            @BeanParam ItemPathParameters address, OwnerSignedRequest request, @BeanParam ResponseLanguage language) {
         SignedOwnerRequest signed = request.signed();
         OwnerRequestSupport.unlessTooSoon(visitors.drawPaper(ClientAddress.of(http)));
         byte[] file = OwnerRequestSupport.granted(

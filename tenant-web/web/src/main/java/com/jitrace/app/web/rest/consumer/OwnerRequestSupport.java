@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.consumer;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnableItemFinder;
-import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.ownership.OwnerRequestRefusalReason;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -28,7 +28,7 @@ class OwnerRequestSupport {
         this.guessProofOfWork = guessProofOfWork;
     }
 
-    OwnableItem item(ItemAddress address) {
+    OwnableItem item(ItemPathParameters address) {
         return ownableItemFinder
                 .find(address.serial())
                 .filter(item -> address.namedGtin()
@@ -36,7 +36,7 @@ class OwnerRequestSupport {
                         .orElse(true))
                 .orElseThrow(() -> {
                     guessProofOfWork.unknownCode(address.serial());
-                    return refusal(OwnerRefusal.UNKNOWN_CODE);
+                    return refusal(OwnerRequestRefusalReason.UNKNOWN_CODE);
                 });
     }
 
@@ -50,7 +50,7 @@ class OwnerRequestSupport {
 
     /** 202 with the owner sequence that the item has once the act is final. */
     static Response waiting(OwnerRequestResult<Long> answer) {
-        return Response.accepted(new OwnerSequenceResponse(granted(answer))).build();
+        return Response.accepted(new OwnerActAcceptedResponse(granted(answer))).build();
     }
 
     static void unlessTooSoon(long waitSeconds) {
@@ -61,7 +61,7 @@ class OwnerRequestSupport {
         }
     }
 
-    private static WebApplicationException refusal(OwnerRefusal reason) {
+    private static WebApplicationException refusal(OwnerRequestRefusalReason reason) {
         return new WebApplicationException(RestExceptionMapper.response(new Problem(
                 UNPROCESSABLE,
                 reason.name(),

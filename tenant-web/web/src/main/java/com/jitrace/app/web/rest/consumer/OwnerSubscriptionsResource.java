@@ -95,7 +95,7 @@ public class OwnerSubscriptionsResource {
             `derive(secret, "mail/" ‖ brand's name)`. `GET /owner-messages/push-key` gives the key to subscribe \
             with. A push message is the JSON `{kind,tag,title,body,link}`.\
             """)
-    public OwnerSubscriptions read(@BeanParam ItemAddress address, SignedRequest request) {
+    public OwnerSubscriptions read(@BeanParam ItemPathParameters address, OwnerSignedRequest request) {
         return OwnerSubscriptions.of(
                 ownerSubscriptionService.read(ownerRequestSupport.item(address), request.signed()));
     }
@@ -109,7 +109,7 @@ public class OwnerSubscriptionsResource {
             summary = "Send messages to a phone",
             description = "Signed with the act push; for is endpoint, p256dh and auth, separated by spaces.")
     public OwnerSubscriptions addPhone(
-            @BeanParam ItemAddress address, SignedRequest request, @BeanParam ResponseLanguage language) {
+            @BeanParam ItemPathParameters address, OwnerSignedRequest request, @BeanParam ResponseLanguage language) {
         return OwnerSubscriptions.of(ownerSubscriptionService.addPhone(
                 ownerRequestSupport.item(address), request.signed(), language.ofConsumer()));
     }
@@ -123,7 +123,7 @@ public class OwnerSubscriptionsResource {
             summary = "Send messages to a mail address",
             description = "Signed with the act mail; for is the address, a space and 32 to 64 secret hex digits.")
     public OwnerSubscriptions setMail(
-            @BeanParam ItemAddress address, SignedRequest request, @BeanParam ResponseLanguage language) {
+            @BeanParam ItemPathParameters address, OwnerSignedRequest request, @BeanParam ResponseLanguage language) {
         OwnerRequestSupport.unlessTooSoon(visitors.giveMailAddress(ClientAddress.of(http)));
         return OwnerSubscriptions.of(ownerSubscriptionService.setMail(
                 ownerRequestSupport.item(address), request.signed(), language.ofConsumer()));
@@ -137,7 +137,7 @@ public class OwnerSubscriptionsResource {
             operationId = "chooseOwnerNews",
             summary = "Choose to get the brand's news",
             description = "Signed with the act news; for is yes or no.")
-    public OwnerSubscriptions chooseNews(@BeanParam ItemAddress address, SignedRequest request) {
+    public OwnerSubscriptions chooseNews(@BeanParam ItemPathParameters address, OwnerSignedRequest request) {
         return OwnerSubscriptions.of(
                 ownerSubscriptionService.chooseNews(ownerRequestSupport.item(address), request.signed()));
     }
@@ -150,7 +150,7 @@ public class OwnerSubscriptionsResource {
             operationId = "unsubscribeOwner",
             summary = "Erase an owner's phones or address",
             description = "Signed with the act unsubscribe; for is push or mail.")
-    public OwnerSubscriptions erase(@BeanParam ItemAddress address, SignedRequest request) {
+    public OwnerSubscriptions erase(@BeanParam ItemPathParameters address, OwnerSignedRequest request) {
         return OwnerSubscriptions.of(
                 ownerSubscriptionService.erase(ownerRequestSupport.item(address), request.signed()));
     }

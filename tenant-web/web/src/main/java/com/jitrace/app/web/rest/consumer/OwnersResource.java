@@ -57,7 +57,7 @@ public class OwnersResource {
     @Path("owner")
     @Operation(operationId = "getOwner", summary = "Get the owner, and the data to sign for a change")
     @APIResponseSchema(value = OwnableItemResponse.class, responseCode = "200")
-    public JsonObject owner(@BeanParam ItemAddress address, @BeanParam ResponseLanguage language) {
+    public JsonObject owner(@BeanParam ItemPathParameters address, @BeanParam ResponseLanguage language) {
         OwnableItem item = ownerRequestSupport.item(address);
         return OwnableItemJson.withCode(
                 item, language.ofConsumer(), rules.haveRenounce(), ownerActSubmitter.isWaiting(item));
@@ -72,8 +72,8 @@ public class OwnersResource {
             summary = "Record an owner's statement, such as stolen",
             description =
                     "The item is stolen or found; withdraw voids open offers, veto stops a recovery, and renounce gives the item up.")
-    @APIResponseSchema(value = OwnerSequenceResponse.class, responseCode = "202")
-    public Response flag(@BeanParam ItemAddress address, OwnerFlag request) {
+    @APIResponseSchema(value = OwnerActAcceptedResponse.class, responseCode = "202")
+    public Response flag(@BeanParam ItemPathParameters address, OwnerFlag request) {
         OwnerSignedStatement.Kind kind = Stream.of(OwnerSignedStatement.Kind.values())
                 .filter(one -> one.written().equals(request.act()))
                 .findFirst()
@@ -91,7 +91,7 @@ public class OwnersResource {
             operationId = "eraseOwnerWords",
             summary = "Erase what owners typed",
             description = "Signed with the act erase; for is empty.")
-    public void erase(@BeanParam ItemAddress address, SignedRequest request) {
+    public void erase(@BeanParam ItemPathParameters address, OwnerSignedRequest request) {
         OwnerRequestSupport.granted(ownerTextEraser.erase(ownerRequestSupport.item(address), request.signed()));
     }
 }

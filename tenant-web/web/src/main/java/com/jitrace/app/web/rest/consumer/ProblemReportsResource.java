@@ -1,11 +1,11 @@
 package com.jitrace.app.web.rest.consumer;
 
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportDescription;
+import com.jitrace.app.consumer.report.ProblemReportFilter;
 import com.jitrace.app.consumer.report.ProblemReportHandlingService;
-import com.jitrace.app.consumer.report.ReportDescription;
-import com.jitrace.app.consumer.report.ReportFilter;
-import com.jitrace.app.consumer.report.ReportKind;
-import com.jitrace.app.consumer.report.ReportStatus;
+import com.jitrace.app.consumer.report.ProblemReportKind;
+import com.jitrace.app.consumer.report.ProblemReportStatus;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.rest.PageParameters;
@@ -50,7 +50,7 @@ public class ProblemReportsResource {
             @Schema(description = "The state of the verdict at that time")
             String seen,
 
-            ReportKind kind,
+            ProblemReportKind kind,
             String details,
             String shop,
             @Schema(description = "ISO 3166-2, or empty") String region,
@@ -59,7 +59,7 @@ public class ProblemReportsResource {
             @Schema(description = "How to reach the consumer, or empty")
             String contact,
 
-            ReportStatus status,
+            ProblemReportStatus status,
 
             @Schema(description = "The organisation's answer, or empty")
             String answer,
@@ -71,7 +71,7 @@ public class ProblemReportsResource {
 
         public static ConsumerReport of(ProblemReport report, Optional<List<String>> photos) {
             ProblemReport.Subject subject = report.subject();
-            ReportDescription words = report.words();
+            ProblemReportDescription words = report.words();
             return new ConsumerReport(
                     report.id(),
                     report.reference(),
@@ -92,7 +92,8 @@ public class ProblemReportsResource {
     }
 
     public record ConsumerReportReply(
-            @Schema(implementation = ReportStatus.class) String status,
+            @Schema(implementation = ProblemReportStatus.class)
+            String status,
 
             @Schema(
                     description = "For the consumer; up to " + ProblemReportHandlingService.ANSWER_CHARACTERS_MAX
@@ -133,13 +134,14 @@ public class ProblemReportsResource {
                     @Nullable
                     String text) {
         if (status != null
-                && Arrays.stream(ReportStatus.values())
+                && Arrays.stream(ProblemReportStatus.values())
                         .noneMatch(one -> one.name().equals(status))) {
             throw RequestValidation.refuse("STATUS", "The status is NEW, OPEN or CLOSED.");
-        } else if (kind != null && ReportKind.named(kind).isEmpty()) {
-            throw RequestValidation.refuse("KIND", "The kind is one of " + Arrays.toString(ReportKind.values()) + ".");
+        } else if (kind != null && ProblemReportKind.named(kind).isEmpty()) {
+            throw RequestValidation.refuse(
+                    "KIND", "The kind is one of " + Arrays.toString(ProblemReportKind.values()) + ".");
         }
-        ReportFilter filter = new ReportFilter(
+        ProblemReportFilter filter = new ProblemReportFilter(
                 Objects.toString(status, ""),
                 Objects.toString(kind, ""),
                 Objects.toString(product, ""),
@@ -187,7 +189,7 @@ public class ProblemReportsResource {
             summary = "Answer or close a consumer's report",
             description = "Closing deletes the consumer's contact data.")
     public void answer(@PathParam("id") String id, ConsumerReportReply request) {
-        ReportStatus status = Arrays.stream(ReportStatus.values())
+        ProblemReportStatus status = Arrays.stream(ProblemReportStatus.values())
                 .filter(one -> one.name().equals(request.status()))
                 .findFirst()
                 .orElseThrow(() -> RequestValidation.refuse("STATUS", "The status is NEW, OPEN or CLOSED."));

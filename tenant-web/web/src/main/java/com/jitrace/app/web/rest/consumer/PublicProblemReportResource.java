@@ -1,9 +1,9 @@
 package com.jitrace.app.web.rest.consumer;
 
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportDescription;
+import com.jitrace.app.consumer.report.ProblemReportKind;
 import com.jitrace.app.consumer.report.ProblemReportService;
-import com.jitrace.app.consumer.report.ReportDescription;
-import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportedPlace;
 import com.jitrace.app.consumer.reportpdf.VerdictSnapshotService;
 import com.jitrace.app.organisation.account.ApiKeyScope;
@@ -40,7 +40,9 @@ public class PublicProblemReportResource {
     private static final int TOO_MANY = 429;
 
     public record ConsumerReportRequest(
-            @Schema(implementation = ReportKind.class) String kind,
+            @Schema(implementation = ProblemReportKind.class)
+            String kind,
+
             Optional<String> details,
 
             @Schema(description = "Where the item was seen or bought")
@@ -83,11 +85,11 @@ public class PublicProblemReportResource {
             summary = "Report a problem with an item",
             description = "Without photos.")
     @APIResponseSchema(value = ConsumerReportReceipt.class, responseCode = "201")
-    public Response report(@BeanParam ItemAddress address, ConsumerReportRequest request) {
+    public Response report(@BeanParam ItemPathParameters address, ConsumerReportRequest request) {
         address.refuseMalformedGtin();
-        ReportKind kind = ReportKind.named(request.kind())
-                .orElseThrow(() ->
-                        RequestValidation.refuse("KIND", "The kind is one of " + List.of(ReportKind.values()) + "."));
+        ProblemReportKind kind = ProblemReportKind.named(request.kind())
+                .orElseThrow(() -> RequestValidation.refuse(
+                        "KIND", "The kind is one of " + List.of(ProblemReportKind.values()) + "."));
         ReportedPlace place = ReportedPlace.read(
                         request.region().orElse(""), request.city().orElse(""))
                 .orElseThrow(() -> RequestValidation.refuse(
@@ -104,7 +106,7 @@ public class PublicProblemReportResource {
                 verdictSnapshotService.fix(Optional.of(gtin), serial, place.location(), language);
         ProblemReportService.Outcome outcome = problemReportService.report(
                 new ProblemReport.Subject(gtin, serial, fixed.seen()),
-                new ReportDescription(
+                new ProblemReportDescription(
                         kind, request.details().orElse(""), request.shop().orElse(""), place.region(), place.city()),
                 List.of(),
                 fixed.answered());

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.consumer;
 
+import com.jitrace.app.consumer.service.ItemServiceBookEntry;
 import com.jitrace.app.consumer.service.ServiceBookViewService;
-import com.jitrace.app.consumer.service.ServiceEntry;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -31,7 +31,12 @@ public class ServiceBookResource {
             boolean byBuyersWord) {}
 
     public record ServiceBookEntry(
-            String id, ServiceEntry.ServiceKind kind, String day, String words, String workshop, boolean withdrawn) {}
+            String id,
+            ItemServiceBookEntry.ServiceKind kind,
+            String day,
+            String words,
+            String workshop,
+            boolean withdrawn) {}
 
     @Schema(description = "A business step of an industry pack after the sale")
     public record ServiceBookStep(String day, String label) {}
@@ -47,7 +52,7 @@ public class ServiceBookResource {
 
     @GET
     @Operation(operationId = "getServiceBook", summary = "Get the warranty and the service book")
-    public ServiceBookAnswer read(@BeanParam ItemAddress address, @BeanParam ResponseLanguage language) {
+    public ServiceBookAnswer read(@BeanParam ItemPathParameters address, @BeanParam ResponseLanguage language) {
         ServiceBookViewService.ItemCare care =
                 serviceBookViewService.read(ownerRequestSupport.item(address), language.ofConsumer());
         return new ServiceBookAnswer(

@@ -4,7 +4,7 @@ import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.supply.assembly.PublicPartView;
-import com.jitrace.app.web.rest.FindingResponse;
+import com.jitrace.app.web.rest.IndustryPackFindingResponse;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +50,7 @@ public record VerdictResponse(
         List<VerdictReason> reasons,
 
         @Schema(description = "What the brand's industry packs say; the state does not depend on it")
-        Optional<List<FindingResponse>> findings,
+        Optional<List<IndustryPackFindingResponse>> findings,
 
         @Schema(description = "The step values and files that the brand shows; left out when there are none")
         Optional<List<VerdictFact>> facts,

@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.customer;
 
 import com.jitrace.app.governance.customer.MonthlyUsage;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.ws.rs.WebApplicationException;
 import java.time.YearMonth;
@@ -15,7 +15,7 @@ final class CustomerRequestChecks {
     /** Ends the request with 422 if there are faults. */
     static void require(List<FieldFault> faults) {
         if (!faults.isEmpty()) {
-            throw new WebApplicationException(ListResponse.refused(faults));
+            throw new WebApplicationException(ListChangeResponse.refused(faults));
         }
     }
 

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.rest.customer;
 
-import com.jitrace.app.governance.branddomain.DomainSupervisionService;
+import com.jitrace.app.governance.branddomain.OperatorDomainRemovalService;
 import com.jitrace.app.governance.customer.CustomerAccount;
 import com.jitrace.app.governance.customer.CustomerAccountService;
 import com.jitrace.app.governance.customer.CustomerSuspensionService;
-import com.jitrace.app.governance.customer.LicenceDecisionService;
 import com.jitrace.app.governance.customer.LicencePlanService;
+import com.jitrace.app.governance.customer.LicenceRequestDecisionService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.rest.RequestValidation;
@@ -39,7 +39,7 @@ public class CustomersResource {
     private CustomerAccountService customerAccountService;
 
     @Inject
-    private LicenceDecisionService licenceDecisionService;
+    private LicenceRequestDecisionService licenceRequestDecisionService;
 
     @Inject
     private LicencePlanService licencePlanService;
@@ -48,22 +48,24 @@ public class CustomersResource {
     private CustomerSuspensionService customerSuspensionService;
 
     @Inject
-    private DomainSupervisionService domainSupervisionService;
+    private OperatorDomainRemovalService operatorDomainRemovalService;
 
     @GET
     @Operation(operationId = "listCustomers", summary = "List brands with licences and requests")
-    public List<CustomerResponse> all() {
-        return customerAccountService.all().stream().map(CustomerResponse::of).toList();
+    public List<BrandLicenceStatusResponse> all() {
+        return customerAccountService.all().stream()
+                .map(BrandLicenceStatusResponse::of)
+                .toList();
     }
 
     @POST
     @Consumes("application/json")
     @Path("{id}/plan")
     @Operation(operationId = "assignPlan", summary = "Give a brand a plan, or none")
-    public CustomerResponse assign(@PathParam("id") String id, PlanChoice choice) {
+    public BrandLicenceStatusResponse assign(@PathParam("id") String id, PlanChoice choice) {
         CustomerRequestChecks.require(
                 licencePlanService.assign(known(id), choice.plan().orElse("")));
-        return CustomerResponse.of(known(id));
+        return BrandLicenceStatusResponse.of(known(id));
     }
 
     @POST
@@ -71,25 +73,25 @@ public class CustomersResource {
     @Operation(operationId = "proposeRequestedLicence", summary = "Propose the requested or usual licence")
     @APIResponseSchema(value = ProposalResponse.class, responseCode = "202")
     public Response propose(@PathParam("id") String id) {
-        return ProposalsResource.answer(licenceDecisionService.propose(known(id)));
+        return ProposalsResource.answer(licenceRequestDecisionService.propose(known(id)));
     }
 
     @POST
     @Consumes("application/json")
     @Path("{id}/refusals")
     @Operation(operationId = "declineLicenceRequest", summary = "Decline a brand's request")
-    public CustomerResponse decline(@PathParam("id") String id, OperatorsReason why) {
-        CustomerRequestChecks.require(licenceDecisionService.decline(known(id), why.reason()));
-        return CustomerResponse.of(known(id));
+    public BrandLicenceStatusResponse decline(@PathParam("id") String id, OperatorsReason why) {
+        CustomerRequestChecks.require(licenceRequestDecisionService.decline(known(id), why.reason()));
+        return BrandLicenceStatusResponse.of(known(id));
     }
 
     @POST
     @Consumes("application/json")
     @Path("{id}/suspension")
     @Operation(operationId = "suspendCustomer", summary = "Suspend a brand")
-    public CustomerResponse suspend(@PathParam("id") String id, OperatorsReason why) {
+    public BrandLicenceStatusResponse suspend(@PathParam("id") String id, OperatorsReason why) {
         CustomerRequestChecks.require(customerSuspensionService.suspend(known(id), why.reason()));
-        return CustomerResponse.of(known(id));
+        return BrandLicenceStatusResponse.of(known(id));
     }
 
     @DELETE
@@ -103,7 +105,7 @@ public class CustomersResource {
     @Path("{id}/domains")
     @Operation(operationId = "listCustomerDomains", summary = "List a brand's domains")
     public List<DomainResponse> domains(@PathParam("id") String id) {
-        return domainSupervisionService.of(known(id)).stream()
+        return operatorDomainRemovalService.of(known(id)).stream()
                 .map(DomainResponse::of)
                 .toList();
     }
@@ -112,7 +114,7 @@ public class CustomersResource {
     @Path("{id}/domains/{name}")
     @Operation(operationId = "removeCustomerDomain", summary = "Remove a domain, even a printed one")
     public void removeDomain(@PathParam("id") String id, @PathParam("name") String name) {
-        if (!domainSupervisionService.remove(known(id), name)) {
+        if (!operatorDomainRemovalService.remove(known(id), name)) {
             throw RequestValidation.notFound();
         }
     }

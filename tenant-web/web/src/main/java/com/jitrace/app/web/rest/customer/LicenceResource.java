@@ -38,8 +38,8 @@ public class LicenceResource {
 
     @GET
     @Operation(operationId = "readLicence", summary = "Read the licences' remaining codes and expiry")
-    public CustomerResponse read() {
-        return CustomerResponse.of(customerAccountService.own());
+    public BrandLicenceStatusResponse read() {
+        return BrandLicenceStatusResponse.of(customerAccountService.own());
     }
 
     @POST
@@ -47,7 +47,7 @@ public class LicenceResource {
     @Path("requests")
     @Operation(operationId = "requestLicence", summary = "Ask for a further licence")
     @Allowed(Role.BRAND_ADMIN)
-    public CustomerResponse request(PlanChoice choice) {
+    public BrandLicenceStatusResponse request(PlanChoice choice) {
         CustomerRequestChecks.require(
                 licenceRequestService.request(choice.plan().orElse("")));
         return read();

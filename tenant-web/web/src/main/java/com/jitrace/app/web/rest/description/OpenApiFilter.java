@@ -92,7 +92,7 @@ public final class OpenApiFilter implements OASFilter {
     public void filterOpenAPI(OpenAPI api) {
         List<Class<?>> classes = CompiledClasses.all();
         Components components = api.getComponents();
-        components.setSchemas(new RecordSchemas(components.getSchemas(), classes).completed());
+        components.setSchemas(new OpenApiRecordSchemaAdjuster(components.getSchemas(), classes).completed());
         ProblemResponses.define(components);
         defineCommonParts(components);
         List<Tag> declared = api.getTags();

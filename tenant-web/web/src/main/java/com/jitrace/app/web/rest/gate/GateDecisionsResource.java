@@ -52,17 +52,20 @@ public class GateDecisionsResource {
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     @Operation(operationId = "getGateDecision", summary = "Get one decision of a gate")
-    public StoredGateDecision find(@PathParam("scan") String scan) {
-        return decidedScanQueries.find(scan).map(StoredGateDecision::of).orElseThrow(RequestValidation::notFound);
+    public RecordedGateDecisionResponse find(@PathParam("scan") String scan) {
+        return decidedScanQueries
+                .find(scan)
+                .map(RecordedGateDecisionResponse::of)
+                .orElseThrow(RequestValidation::notFound);
     }
 
     @POST
     @Path("quarantines")
     @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "quarantinePart", summary = "Put an accepted part aside")
-    public StoredGateDecision putAside(@PathParam("scan") String scan, DecisionChangeRequest request) {
+    public RecordedGateDecisionResponse putAside(@PathParam("scan") String scan, DecisionChangeRequest request) {
         return switch (quarantineService.putAside(scan, request.words())) {
-            case QuarantineService.Done done -> StoredGateDecision.of(done.scan());
+            case QuarantineService.Done done -> RecordedGateDecisionResponse.of(done.scan());
             case QuarantineService.NotDone not -> throw refused(scan, not.code());
         };
     }

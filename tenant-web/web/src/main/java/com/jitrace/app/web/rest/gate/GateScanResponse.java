@@ -7,7 +7,7 @@ import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.part.PartRecordOrigin;
 import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.supply.receiving.GateScanService;
-import com.jitrace.app.supply.source.PartComparisonService;
+import com.jitrace.app.supply.source.ExpectedPartAppearanceService;
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.specification.NominalValue;
 import com.jitrace.app.supply.specification.SpecificationCharacteristic;
@@ -49,7 +49,7 @@ public record GateScanResponse(
         Optional<Long> place,
 
         @Schema(description = "What was scanned") Optional<String> code,
-        Optional<List<GateReason>> reasons,
+        Optional<List<GateRefusalReasonResponse>> reasons,
 
         @Schema(
                 description =
@@ -150,11 +150,13 @@ public record GateScanResponse(
     }
 
     static GateScanResponse of(
-            GateScanService.Decided decided, Optional<PartComparisonService.PartOnRecord> onRecord, Language language) {
+            GateScanService.Decided decided,
+            Optional<ExpectedPartAppearanceService.PartOnRecord> onRecord,
+            Language language) {
         GateScan scan = decided.scan();
         return new GateScanResponse(
                 scan.clientId(),
-                scan.item().map(StoredGateDecision::name).orElse(""),
+                scan.item().map(RecordedGateDecisionResponse::name).orElse(""),
                 scan.decision().name(),
                 decided.product(),
                 onRecord.map(one -> new GatePartRecord(
@@ -173,7 +175,7 @@ public record GateScanResponse(
                 Optional.of(scan.gateId()),
                 Optional.of(scan.place()),
                 Optional.of(scan.seen()),
-                Optional.of(GateReason.of(scan.reasons())),
+                Optional.of(GateRefusalReasonResponse.of(scan.reasons())),
                 Optional.of(scan.isGoodSample()),
                 Optional.of(true).filter(any -> scan.awaitsRecord()),
                 Optional.of(scan.words()),
@@ -199,7 +201,7 @@ public record GateScanResponse(
     static GateScanResponse of(GateScanService.MeasurementsAsked asked) {
         return new GateScanResponse(
                 asked.clientId(),
-                StoredGateDecision.name(asked.item()),
+                RecordedGateDecisionResponse.name(asked.item()),
                 "MEASURE",
                 asked.product(),
                 Optional.empty(),

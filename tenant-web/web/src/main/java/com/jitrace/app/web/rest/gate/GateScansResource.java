@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.receiving.DecidedScanQueries;
 import com.jitrace.app.supply.receiving.GateScanService;
-import com.jitrace.app.supply.source.PartComparisonService;
+import com.jitrace.app.supply.source.ExpectedPartAppearanceService;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.ResponseLanguage;
@@ -44,11 +44,11 @@ public class GateScansResource {
     private DecidedScanQueries decidedScanQueries;
 
     @Inject
-    private PartComparisonService partComparisonService;
+    private ExpectedPartAppearanceService expectedPartAppearanceService;
 
     @POST
     @RequiredApiScope(ApiKeyScope.CAPTURE)
-    @ScanListLimitInterceptor.Checked
+    @GateScanLimitInterceptor.Checked
     @Operation(operationId = "scanAtGate", summary = "Judge scanned parts", description = """
             Takes one scan, or up to 100 in scans. If one of them has the wrong form, none is judged.
 
@@ -66,7 +66,7 @@ public class GateScansResource {
     private GateScanResponse answer(GateScanService.Answer answer, Language language) {
         return switch (answer) {
             case GateScanService.Decided decided ->
-                GateScanResponse.of(decided, partComparisonService.of(decided.scan()), language);
+                GateScanResponse.of(decided, expectedPartAppearanceService.of(decided.scan()), language);
             case GateScanService.MeasurementsAsked asked -> GateScanResponse.of(asked);
             case GateScanService.NoGate none -> throw RequestValidation.notFound();
         };
@@ -75,7 +75,7 @@ public class GateScansResource {
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     @Operation(operationId = "listGateDecisions", summary = "List a gate's newest decisions")
-    public List<StoredGateDecision> scans(
+    public List<RecordedGateDecisionResponse> scans(
             @PathParam("gate") String gate,
             @QueryParam("before")
                     @DefaultValue("9007199254740991")
@@ -86,7 +86,7 @@ public class GateScansResource {
                 .newest(gate, before, Math.max(1, rows))
                 .orElseThrow(RequestValidation::notFound)
                 .stream()
-                .map(StoredGateDecision::of)
+                .map(RecordedGateDecisionResponse::of)
                 .toList();
     }
 }

@@ -47,7 +47,7 @@ public class QuarantinedGoodsResource {
             @Schema(description = "The sender's name") String supplier,
             @Schema(description = "The gate's name") String gate,
             int parts,
-            List<GateReason> reasons,
+            List<GateRefusalReasonResponse> reasons,
             List<GateDeviation> deviations,
 
             @Schema(
@@ -70,7 +70,7 @@ public class QuarantinedGoodsResource {
                     one.origin().supplier(),
                     one.origin().gate(),
                     one.parts(),
-                    GateReason.of(one.reasons()),
+                    GateRefusalReasonResponse.of(one.reasons()),
                     GateDeviation.of(one.findings()),
                     one.errand(),
                     Optional.of(one.scan()).filter(id -> !id.isEmpty()),

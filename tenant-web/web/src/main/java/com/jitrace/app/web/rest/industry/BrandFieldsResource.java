@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.spi.Unit;
 import com.jitrace.spi.packfile.FactType;
 import com.jitrace.spi.packfile.FieldDefinition;
@@ -83,9 +83,9 @@ public class BrandFieldsResource {
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
     @Operation(operationId = "writeOwnField", summary = "Add or replace an own field")
-    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
+    @APIResponseSchema(value = ListChangeResponse.class, responseCode = "200")
     public Response write(OwnField field) {
-        return ListResponse.of(drafts.saveField(new CustomFieldInput(
+        return ListChangeResponse.of(drafts.saveField(new CustomFieldInput(
                 field.id(),
                 FieldDefinition.Target.valueOf(field.target().name()),
                 "",

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.insight;
 
-import com.jitrace.app.channel.flow.ChannelFilter;
+import com.jitrace.app.channel.flow.ChannelMapFilter;
 import com.jitrace.app.channel.flow.ChannelViewService;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
@@ -58,13 +58,13 @@ public class ChannelsResource {
         @DefaultValue("")
         String place = "";
 
-        ChannelFilter filter() {
+        ChannelMapFilter filter() {
             int period = PageParameters.number("days", days, 1);
-            if (period > ChannelFilter.DAYS_MAX) {
+            if (period > ChannelMapFilter.DAYS_MAX) {
                 throw RequestValidation.refuse(
-                        "FIELD_FORM", "The parameter \"days\" must be at most " + ChannelFilter.DAYS_MAX + ".");
+                        "FIELD_FORM", "The parameter \"days\" must be at most " + ChannelMapFilter.DAYS_MAX + ".");
             }
-            return new ChannelFilter(period, product, partner, place);
+            return new ChannelMapFilter(period, product, partner, place);
         }
     }
 

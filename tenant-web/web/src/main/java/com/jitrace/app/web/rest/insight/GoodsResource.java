@@ -5,7 +5,7 @@ import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.insight.stock.GoodsRow;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.ListPage;
+import com.jitrace.app.organisation.tenancy.PagedRows;
 import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
@@ -100,7 +100,7 @@ public class GoodsResource {
             @Context UriInfo address) {
         int wanted = PageParameters.number("page", page, 1);
         GoodsFilter filter = new GoodsFilter(text, product, holder, place.toUpperCase(Locale.ROOT), stage(stage));
-        ListPage<GoodsRow> found = goodsListQueries.page(filter, wanted);
+        PagedRows<GoodsRow> found = goodsListQueries.page(filter, wanted);
         // for a page that does not exist the list gives the nearest one, which a program would count twice
         List<GoodsRow> rows = found.number() == wanted ? found.rows() : List.of();
         Response.ResponseBuilder answer =

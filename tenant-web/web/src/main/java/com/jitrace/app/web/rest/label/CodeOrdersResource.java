@@ -5,8 +5,8 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.DirectImportService;
-import com.jitrace.app.web.rest.ColumnParameters;
-import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.ImportColumnParameters;
+import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -37,9 +37,9 @@ public class CodeOrdersResource {
             summary = "Order codes and labels for several products",
             description =
                     "The columns are gtin or sku, quantity and lot. The answer's ids are the new batches. One request at /approvals covers all labels.")
-    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
-    public Response order(@BeanParam LabelOptions labels, @BeanParam ColumnParameters columns, byte[] file) {
-        return ListResponse.of(directImportService.take(
+    @APIResponseSchema(value = ListChangeResponse.class, responseCode = "200")
+    public Response order(@BeanParam LabelOptions labels, @BeanParam ImportColumnParameters columns, byte[] file) {
+        return ListChangeResponse.of(directImportService.take(
                 columns.in(CodeOrderImporter.KIND, labels.options()), file, Integer.MAX_VALUE));
     }
 }

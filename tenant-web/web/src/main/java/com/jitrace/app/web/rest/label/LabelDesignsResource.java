@@ -11,8 +11,8 @@ import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.LocalisableMessage;
-import com.jitrace.app.web.rest.ListResponse;
-import com.jitrace.app.web.rest.NoteResponse;
+import com.jitrace.app.web.rest.FileReadingRemarkResponse;
+import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -97,7 +97,7 @@ public class LabelDesignsResource {
             Optional<String> language,
 
             @Schema(description = "Warnings, in the answer to saving it")
-            Optional<List<NoteResponse>> notes) {
+            Optional<List<FileReadingRemarkResponse>> notes) {
         static LabelDesignAnswer of(LabelDesignService.Saved saved, List<LocalisableMessage> warnings) {
             LabelDesign design = saved.design();
             return new LabelDesignAnswer(
@@ -112,7 +112,7 @@ public class LabelDesignsResource {
                     design.english(),
                     design.chinese(),
                     design.language().map(Language::tag),
-                    NoteResponse.of(warnings));
+                    FileReadingRemarkResponse.of(warnings));
         }
     }
 
@@ -143,7 +143,7 @@ public class LabelDesignsResource {
                                 saved,
                                 labelPreviewService.ofSample(saved.design()).warnings()))
                         .build();
-            case LabelDesignService.NotSaved not -> ListResponse.refused(not.faults());
+            case LabelDesignService.NotSaved not -> ListChangeResponse.refused(not.faults());
         };
     }
 
@@ -176,7 +176,7 @@ public class LabelDesignsResource {
             case LabelPrintCheck.Printable proof ->
                 Response.ok(proof.svg().getBytes(StandardCharsets.UTF_8), "image/svg+xml")
                         .build();
-            case LabelPrintCheck.Unprintable not -> ListResponse.refused(not.faults());
+            case LabelPrintCheck.Unprintable not -> ListChangeResponse.refused(not.faults());
         };
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.label;
 
-import com.jitrace.app.goods.label.logistic.LogisticFormat;
+import com.jitrace.app.goods.label.logistic.LogisticLabelFormat;
 import com.jitrace.app.goods.label.logistic.LogisticLabelService;
 import com.jitrace.app.goods.label.logistic.LogisticUnit;
 import com.jitrace.app.goods.label.logistic.PackingListFile;
@@ -65,7 +65,7 @@ public class LogisticLabelsResource {
                     @QueryParam("format")
                     @DefaultValue("pdf")
                     String named) {
-        LogisticFormat format = LogisticFormat.named(named)
+        LogisticLabelFormat format = LogisticLabelFormat.named(named)
                 .orElseThrow(() -> RequestValidation.wrongForm("format", "pdf, a4, zpl or zpl300"));
         List<LogisticUnit> units = unit.isEmpty()
                 ? logisticLabelService.list(

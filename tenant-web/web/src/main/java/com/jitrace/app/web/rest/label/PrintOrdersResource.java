@@ -4,18 +4,18 @@ import com.jitrace.app.goods.label.LabelFormat;
 import com.jitrace.app.goods.printing.PrintFileDownloadService;
 import com.jitrace.app.goods.printing.PrintOrder;
 import com.jitrace.app.goods.printing.PrintOrderService;
+import com.jitrace.app.goods.printing.PrintOrderStepResult;
 import com.jitrace.app.goods.printing.PrintOrderViewService;
-import com.jitrace.app.goods.printing.PrintReleaseService;
 import com.jitrace.app.goods.printing.PrintRequest;
-import com.jitrace.app.goods.printing.PrintResult;
 import com.jitrace.app.goods.printing.PrintRunReportService;
+import com.jitrace.app.goods.printing.PrintedItemReleaseService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.web.rest.FileDownloads;
-import com.jitrace.app.web.rest.ListResponse;
-import com.jitrace.app.web.rest.NoteResponse;
+import com.jitrace.app.web.rest.FileReadingRemarkResponse;
+import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.PlaceFields;
 import com.jitrace.app.web.rest.RequestValidation;
@@ -77,7 +77,7 @@ public class PrintOrdersResource {
             String approval,
 
             @Schema(description = "Warnings about the labels")
-            Optional<List<NoteResponse>> notes) {}
+            Optional<List<FileReadingRemarkResponse>> notes) {}
 
     public record PrintReportRequest(
             @Schema(description = "How many labels are good")
@@ -107,7 +107,7 @@ public class PrintOrdersResource {
     private PrintRunReportService printRunReportService;
 
     @Inject
-    private PrintReleaseService printReleaseService;
+    private PrintedItemReleaseService printedItemReleaseService;
 
     @GET
     @RequiredApiScope(ApiKeyScope.CODES)
@@ -139,7 +139,7 @@ public class PrintOrdersResource {
                         request.printer().orElse(""),
                         request.note().orElse(""))),
                 ordered -> Response.accepted(new PrintOrderAsked(
-                                ordered.id(), ordered.approval(), NoteResponse.of(ordered.warnings())))
+                                ordered.id(), ordered.approval(), FileReadingRemarkResponse.of(ordered.warnings())))
                         .location(URI.create("/api/v1/print-orders/" + ordered.id()))
                         .build());
     }
@@ -245,7 +245,7 @@ public class PrintOrdersResource {
     @Operation(operationId = "releasePrinted", summary = "Release the items with good labels")
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response release(@PathParam("id") String id, PrintRelease request) {
-        return RestResponses.recorded(printReleaseService
+        return RestResponses.recorded(printedItemReleaseService
                 .release(id, request.first().orElse(0), request.last().orElse(Integer.MAX_VALUE), request.where())
                 .orElseThrow(RequestValidation::notFound));
     }
@@ -255,15 +255,15 @@ public class PrintOrdersResource {
                 order, printOrderViewService.brandName(order), printOrderViewService.balance(order));
     }
 
-    private Response changed(PrintResult<PrintOrder> outcome) {
+    private Response changed(PrintOrderStepResult<PrintOrder> outcome) {
         return answer(outcome, order -> Response.ok(describe(order)).build());
     }
 
-    private static <T> Response answer(PrintResult<T> outcome, Function<T, Response> success) {
+    private static <T> Response answer(PrintOrderStepResult<T> outcome, Function<T, Response> success) {
         return switch (outcome) {
-            case PrintResult.Done<T> done -> success.apply(done.value());
-            case PrintResult.Refused<T> refused -> ListResponse.refused(refused.faults());
-            case PrintResult.Unknown<T> unknown -> throw RequestValidation.notFound();
+            case PrintOrderStepResult.Done<T> done -> success.apply(done.value());
+            case PrintOrderStepResult.Refused<T> refused -> ListChangeResponse.refused(refused.faults());
+            case PrintOrderStepResult.Unknown<T> unknown -> throw RequestValidation.notFound();
         };
     }
 }

@@ -8,12 +8,12 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.rest.ColumnParameters;
-import com.jitrace.app.web.rest.NoteResponse;
+import com.jitrace.app.web.rest.FileReadingRemarkResponse;
+import com.jitrace.app.web.rest.ImportColumnParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.RequestBodySizeLimit;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -42,7 +42,7 @@ public class PackingFilesResource {
             int items,
             long cases,
             long pallets,
-            Optional<List<NoteResponse>> notes) {}
+            Optional<List<FileReadingRemarkResponse>> notes) {}
 
     @Inject
     private DirectImportService directImportService;
@@ -53,7 +53,7 @@ public class PackingFilesResource {
     @POST
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @RequiredApiScope(ApiKeyScope.CAPTURE)
-    @BodyLimit(mebibytes = 10)
+    @RequestBodySizeLimit(mebibytes = 10)
     @Operation(
             operationId = "importPackingFile",
             summary = "Release and pack from a line's file",
@@ -62,7 +62,7 @@ public class PackingFilesResource {
     @APIResponseSchema(value = PackingFileAnswer.class, responseCode = "202")
     public Response take(
             @BeanParam LinePlaceParameters place,
-            @BeanParam ColumnParameters columns,
+            @BeanParam ImportColumnParameters columns,
             @BeanParam ResponseLanguage language,
             byte[] file) {
         DirectImportService.Imported imported = directImportService.take(
@@ -75,7 +75,7 @@ public class PackingFilesResource {
                                 Integer.parseInt(check.fact(PackingLineImporter.ITEMS)),
                                 Long.parseLong(check.fact(PackingLineImporter.CASES)),
                                 Long.parseLong(check.fact(PackingLineImporter.PALLETS)),
-                                NoteResponse.of(check.notes())),
+                                FileReadingRemarkResponse.of(check.notes())),
                         job))
                 .orElseGet(() -> RestResponses.refused(
                         "NOT_IMPORTED",

@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.rest.FieldResponse;
+import com.jitrace.app.web.rest.IndustryPackFieldResponse;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
@@ -40,13 +40,13 @@ public class BusinessStepsResource {
             String step,
 
             @Schema(description = "Of a pack's own step") Optional<String> label,
-            List<FieldResponse> fields) {
+            List<IndustryPackFieldResponse> fields) {
         static List<OfferedStepAnswer> all(PackStepService packStepService, Language language) {
             return packStepService.all().stream()
                     .map(step -> new OfferedStepAnswer(
                             step.name(),
                             step.label().map(label -> label.in(language)),
-                            FieldResponse.of(step.fields(), language)))
+                            IndustryPackFieldResponse.of(step.fields(), language)))
                     .toList();
         }
     }

@@ -9,7 +9,7 @@ import com.jitrace.app.goods.recording.LastUserPlaceService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.rest.FindingResponse;
+import com.jitrace.app.web.rest.IndustryPackFindingResponse;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
@@ -45,7 +45,7 @@ public class DeliveryReceiptsResource {
             @Schema(description = "With count: how many pieces were reported to the sender")
             Optional<Integer> reported,
 
-            Optional<List<FindingResponse>> findings) {}
+            Optional<List<IndustryPackFindingResponse>> findings) {}
 
     public record DeliveryCount(
             @Schema(description = "The scanned codes and SSCCs")
@@ -102,7 +102,7 @@ public class DeliveryReceiptsResource {
                             waiting.outboxIds(),
                             waiting.items(),
                             Optional.empty(),
-                            FindingResponse.of(waiting, language.chosen())));
+                            IndustryPackFindingResponse.of(waiting, language.chosen())));
                 case RecordingResult.NotRecorded refused -> movementResponses.of(refused, request.codes(), language);
             };
         }

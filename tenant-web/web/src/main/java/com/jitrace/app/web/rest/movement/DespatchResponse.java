@@ -19,7 +19,7 @@ public record DespatchResponse(
         String despatch,
         List<String> orders,
         Despatch.DespatchState state,
-        List<AdviceFields.AdvisedLine> lines,
+        List<DespatchAdviceFields.AdvisedLine> lines,
 
         @Schema(description = "Shipped, final and not taken back")
         long items,
@@ -44,7 +44,7 @@ public record DespatchResponse(
                 one.orders(),
                 one.state(),
                 one.lines().stream()
-                        .map(line -> new AdviceFields.AdvisedLine(
+                        .map(line -> new DespatchAdviceFields.AdvisedLine(
                                 line.gtin(), Optional.of(line.lot()).filter(lot -> !lot.isEmpty()), line.quantity()))
                         .toList(),
                 one.items(),

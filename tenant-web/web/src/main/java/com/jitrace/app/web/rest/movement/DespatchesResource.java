@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.AUDITOR})
 public class DespatchesResource {
     public record AnnouncementRequest(
-            @Schema(description = "The addressee's party") String to, AdviceFields advice) {}
+            @Schema(description = "The addressee's party") String to, DespatchAdviceFields advice) {}
 
     public record AnnouncedDespatch(String id) {}
 

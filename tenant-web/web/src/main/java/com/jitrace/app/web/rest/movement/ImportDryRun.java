@@ -7,7 +7,7 @@ import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.rest.NoteResponse;
+import com.jitrace.app.web.rest.FileReadingRemarkResponse;
 import com.jitrace.app.web.rest.RestResponses;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,7 @@ public record ImportDryRun(
         @Schema(description = "How many more there are; bad-rows.csv has their rows")
         Optional<Integer> unlistedFaults,
 
-        List<NoteResponse> notes) {
+        List<FileReadingRemarkResponse> notes) {
     public record ImportFault(
             @Schema(description = "Counted from the header") int row,
 
@@ -68,6 +68,6 @@ public record ImportDryRun(
                 new TreeMap<>(file.columns()),
                 faults,
                 Optional.of(all.size() - faults.size()).filter(unlisted -> unlisted > 0),
-                NoteResponse.of(check.notes()).orElse(List.of()));
+                FileReadingRemarkResponse.of(check.notes()).orElse(List.of()));
     }
 }

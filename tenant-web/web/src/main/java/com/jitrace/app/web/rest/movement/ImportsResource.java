@@ -10,12 +10,12 @@ import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.DateTimeInput;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.rest.ArchiveParameter;
-import com.jitrace.app.web.rest.ColumnParameters;
-import com.jitrace.app.web.rest.FindingResponse;
+import com.jitrace.app.web.rest.ImportColumnParameters;
+import com.jitrace.app.web.rest.IndustryPackFindingResponse;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.rest.ZipUploadParameter;
+import com.jitrace.app.web.security.operation.RequestBodySizeLimit;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -63,7 +63,7 @@ public class ImportsResource {
             @Schema(description = "Present while a job records the file, as for more than 10,000 rows")
             Optional<String> job,
 
-            Optional<List<FindingResponse>> findings) {}
+            Optional<List<IndustryPackFindingResponse>> findings) {}
 
     public record ImportCell(int row, String field, String value) {}
 
@@ -77,7 +77,7 @@ public class ImportsResource {
     @POST
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @RequiredApiScope(ApiKeyScope.CAPTURE)
-    @BodyLimit(mebibytes = 10)
+    @RequestBodySizeLimit(mebibytes = 10)
     @Operation(operationId = "readImport", summary = "Make the dry run of a CSV or XLSX file", description = """
             The names in the header identify the columns.
 
@@ -101,8 +101,8 @@ public class ImportsResource {
                     String act,
             @Parameter(description = "The time zone of times without an offset") @QueryParam("zone") @Nullable
                     String zone,
-            @BeanParam ArchiveParameter archive,
-            @BeanParam ColumnParameters columns,
+            @BeanParam ZipUploadParameter archive,
+            @BeanParam ImportColumnParameters columns,
             byte[] file) {
         ZoneId known = DateTimeInput.zone(zone == null ? "" : zone)
                 .orElseThrow(() -> RequestValidation.refuse(
@@ -215,7 +215,7 @@ public class ImportsResource {
                                 receipt.file().submissions(),
                                 Optional.of(receipt.file().job()).filter(job -> !receipt.isRecorded()),
                                 RestResponses.unlessEmpty(receipt.findings().stream()
-                                        .map(finding -> FindingResponse.of(finding, Language.ENGLISH))
+                                        .map(finding -> IndustryPackFindingResponse.of(finding, Language.ENGLISH))
                                         .toList())))
                         .location(address(receipt.file().id()))
                         .build();

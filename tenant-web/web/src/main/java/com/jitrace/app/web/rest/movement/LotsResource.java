@@ -12,14 +12,14 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.GoodsFields;
-import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.ImportColumnParameters;
+import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.SubmissionAccepted;
-import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.RequestBodySizeLimit;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -127,27 +127,27 @@ public class LotsResource {
     @Consumes("application/json")
     @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "writeLot", summary = "Store the days and attributes of a lot")
-    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
+    @APIResponseSchema(value = ListChangeResponse.class, responseCode = "200")
     public Response write(LotRequest request) {
         Map<String, String> values = new HashMap<>(request.packValues());
         request.made().ifPresent(day -> values.put(LotForm.MADE, day));
         request.expires().ifPresent(day -> values.put(LotForm.EXPIRES, day));
         request.bestBefore().ifPresent(day -> values.put(LotForm.BEST_BEFORE, day));
-        return ListResponse.of(lotService.save(new LotForm(request.product(), request.lot(), values)));
+        return ListChangeResponse.of(lotService.save(new LotForm(request.product(), request.lot(), values)));
     }
 
     @POST
     @Path("imports")
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @RequiredApiScope(ApiKeyScope.CAPTURE)
-    @BodyLimit(mebibytes = 10)
+    @RequestBodySizeLimit(mebibytes = 10)
     @Operation(
             operationId = "importLots",
             summary = "Import lots from CSV or XLSX",
             description = "The columns are gtin, lot, made, expires, best before, and pack.attribute.")
-    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
-    public Response take(@BeanParam ColumnParameters columns, byte[] file) {
-        return ListResponse.of(
+    @APIResponseSchema(value = ListChangeResponse.class, responseCode = "200")
+    public Response take(@BeanParam ImportColumnParameters columns, byte[] file) {
+        return ListChangeResponse.of(
                 directImportService.take(columns.in(LotImporter.KIND, ImportOptions.NONE), file, Integer.MAX_VALUE));
     }
 

@@ -41,7 +41,7 @@ public sealed interface MovementRequest extends GoodsFields, PlaceFields, Reques
             @Schema(description = "The addressee's party, from /partners or /work")
             String to,
 
-            Optional<AdviceFields> advice,
+            Optional<DespatchAdviceFields> advice,
 
             Optional<Map<String, String>> attributes)
             implements MovementRequest, PackValues {}

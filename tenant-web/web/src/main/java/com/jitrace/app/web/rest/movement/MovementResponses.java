@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.movement;
 
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
-import com.jitrace.app.goods.selection.RefusedCodeService;
+import com.jitrace.app.goods.selection.RefusedItemInputLookupService;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
 import jakarta.enterprise.context.Dependent;
@@ -15,11 +15,11 @@ import java.util.Optional;
 /** Answers a movement; a refusal names the request's codes that it is about. */
 @Dependent
 class MovementResponses {
-    private final RefusedCodeService refusedCodeService;
+    private final RefusedItemInputLookupService refusedItemInputLookupService;
 
     @Inject
-    MovementResponses(RefusedCodeService refusedCodeService) {
-        this.refusedCodeService = refusedCodeService;
+    MovementResponses(RefusedItemInputLookupService refusedItemInputLookupService) {
+        this.refusedItemInputLookupService = refusedItemInputLookupService;
     }
 
     Response of(RecordingResult outcome, Optional<List<String>> codes, ResponseLanguage language) {
@@ -27,7 +27,7 @@ class MovementResponses {
                 outcome,
                 language.chosen(),
                 outcome instanceof RecordingResult.NotRecorded refused && codes.isPresent()
-                        ? refusedCodeService.among(new GoodsSelection.Codes(codes.get()), refused.refusals())
+                        ? refusedItemInputLookupService.among(new GoodsSelection.Codes(codes.get()), refused.refusals())
                         : Map.of());
     }
 }

@@ -117,7 +117,9 @@ public class MovementsResource {
         return movementResponses.of(
                 movementService.record(
                         new ShipGoodsCommand(request.selection(), request.to(), where(request))
-                                .with(request.advice().map(AdviceFields::read).orElse(DespatchAdvice.NONE)),
+                                .with(request.advice()
+                                        .map(DespatchAdviceFields::read)
+                                        .orElse(DespatchAdvice.NONE)),
                         request.packValues()),
                 request.codes(),
                 language);

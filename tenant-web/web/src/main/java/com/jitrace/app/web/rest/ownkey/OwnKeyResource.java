@@ -3,10 +3,10 @@ package com.jitrace.app.web.rest.ownkey;
 import com.jitrace.app.governance.ownkey.OwnKeyService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.SubmissionAccepted;
-import com.jitrace.chain.entry.OwnKey;
+import com.jitrace.chain.entry.OwnKeyChainState;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -63,7 +63,7 @@ public class OwnKeyResource {
     @GET
     @Operation(operationId = "readOwnKey", summary = "Read the brand's own key")
     public OwnKeyAnswer read() {
-        OwnKey key = ownKeyService.current();
+        OwnKeyChainState key = ownKeyService.current();
         return new OwnKeyAnswer(ownKeyService.brandParty(), key.pub(), key.lapses(), key.next(), key.lapsed());
     }
 
@@ -105,7 +105,7 @@ public class OwnKeyResource {
     private static Response answer(OwnKeyService.Outcome outcome) {
         return switch (outcome) {
             case OwnKeyService.Accepted accepted -> RestResponses.waiting(accepted.submission());
-            case OwnKeyService.NotChanged not -> ListResponse.refused(List.of(not.fault()));
+            case OwnKeyService.NotChanged not -> ListChangeResponse.refused(List.of(not.fault()));
         };
     }
 }

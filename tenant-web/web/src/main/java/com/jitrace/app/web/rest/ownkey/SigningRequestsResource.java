@@ -1,11 +1,11 @@
 package com.jitrace.app.web.rest.ownkey;
 
-import com.jitrace.app.governance.ownkey.CountersignatureService;
+import com.jitrace.app.governance.ownkey.OwnKeySignatureService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.SubmissionAccepted;
@@ -50,16 +50,16 @@ public class SigningRequestsResource {
             @Schema(description = "Ed25519, in base64") String signature) {}
 
     @Inject
-    private CountersignatureService countersignatureService;
+    private OwnKeySignatureService ownKeySignatureService;
 
     @GET
     @Operation(
             operationId = "listSigningRequests",
             summary = "List what waits for the key",
             description =
-                    "A change of the key, then the oldest; up to " + CountersignatureService.LISTED_REQUESTS_MAX + ".")
+                    "A change of the key, then the oldest; up to " + OwnKeySignatureService.LISTED_REQUESTS_MAX + ".")
     public List<SigningRequestAnswer> waiting() {
-        return countersignatureService.waiting().stream()
+        return ownKeySignatureService.waiting().stream()
                 .map(one -> new SigningRequestAnswer(
                         one.submission(), one.subject(), one.createdAt(), one.notAfter(), one.message()))
                 .toList();
@@ -75,7 +75,7 @@ public class SigningRequestsResource {
             """)
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response sign(@PathParam("id") String id, CountersignatureRequest request) {
-        require(countersignatureService.sign(submission(id), request.notAfter(), request.signature()));
+        require(ownKeySignatureService.sign(submission(id), request.notAfter(), request.signature()));
         return RestResponses.waiting(submission(id));
     }
 
@@ -83,7 +83,7 @@ public class SigningRequestsResource {
     @Path("{id}")
     @Operation(operationId = "declineRequest", summary = "Decline to sign")
     public void decline(@PathParam("id") String id) {
-        require(countersignatureService.decline(submission(id)));
+        require(ownKeySignatureService.decline(submission(id)));
     }
 
     private static long submission(String id) {
@@ -95,7 +95,7 @@ public class SigningRequestsResource {
 
     private static void require(List<FieldFault> faults) {
         if (!faults.isEmpty()) {
-            throw new WebApplicationException(ListResponse.refused(faults));
+            throw new WebApplicationException(ListChangeResponse.refused(faults));
         }
     }
 }

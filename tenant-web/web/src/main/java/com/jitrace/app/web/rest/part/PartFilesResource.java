@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.part.PartFileService;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.catalogue.MediaResource;
-import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.RequestBodySizeLimit;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -38,7 +38,7 @@ public class PartFilesResource {
     @Consumes(MediaType.WILDCARD)
     @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
-    @BodyLimit(mebibytes = 10)
+    @RequestBodySizeLimit(mebibytes = 10)
     @Operation(
             operationId = "uploadPartFile",
             summary = "Upload a document or picture",

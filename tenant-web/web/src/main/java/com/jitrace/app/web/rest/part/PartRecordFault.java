@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.part;
 
-import com.jitrace.app.supply.registration.PartRecordProblem;
+import com.jitrace.app.supply.registration.PartRecordFaultCode;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.text.Language;
@@ -20,7 +20,7 @@ public record PartRecordFault(
         String subject,
 
         String value,
-        PartRecordProblem code,
+        PartRecordFaultCode code,
         String expected,
 
         @Schema(description = "A sentence that says what to do")
@@ -35,8 +35,8 @@ public record PartRecordFault(
                         fault.line(),
                         fault.field(),
                         fault.value(),
-                        PartRecordProblem.of(fault),
-                        PartRecordProblem.of(fault) == PartRecordProblem.CODE_TWICE
+                        PartRecordFaultCode.of(fault),
+                        PartRecordFaultCode.of(fault) == PartRecordFaultCode.CODE_TWICE
                                 ? String.valueOf(table.row(Integer.parseInt(fault.suggestion())))
                                 : fault.suggestion(),
                         fault.why().in(Texts.in(Language.ENGLISH))))

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.rest.part;
 
-import com.jitrace.app.supply.part.PartRecord;
-import com.jitrace.app.supply.part.PartRecordEntry;
+import com.jitrace.app.supply.part.PartMeasurementRecord;
 import com.jitrace.app.supply.part.PartRecordOrigin;
 import com.jitrace.app.supply.part.PartRecordViewService;
+import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.supply.specification.SpecificationComparison;
 import java.util.HexFormat;
 import java.util.List;
@@ -64,8 +64,8 @@ public record PartRecordResponse(
             String found) {}
 
     static PartRecordResponse of(PartRecordViewService.Row row) {
-        PartRecordEntry stored = row.stored();
-        PartRecord written = row.read().record();
+        StoredPartRecord stored = row.stored();
+        PartMeasurementRecord written = row.read().record();
         return new PartRecordResponse(
                 stored.subject(),
                 stored.productId(),

@@ -15,14 +15,14 @@ import com.jitrace.app.supply.registration.PartRegistrationService;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.UnreadableTableException;
-import com.jitrace.app.web.rest.ArchiveParameter;
-import com.jitrace.app.web.rest.ColumnParameters;
-import com.jitrace.app.web.rest.NoteResponse;
+import com.jitrace.app.web.rest.FileReadingRemarkResponse;
+import com.jitrace.app.web.rest.ImportColumnParameters;
 import com.jitrace.app.web.rest.PlaceFields;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RequestWithAlternatives;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.rest.ZipUploadParameter;
+import com.jitrace.app.web.security.operation.RequestBodySizeLimit;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -74,7 +74,7 @@ public class PartRecordsResource {
 
             int faultCount,
             @Schema(description = "The first 1,000") List<PartRecordFault> faults,
-            List<NoteResponse> notes) {
+            List<FileReadingRemarkResponse> notes) {
         static PartImportDryRun of(ImportResult.Preview preview) {
             ImportFileCheck check = preview.check();
             return new PartImportDryRun(
@@ -86,7 +86,7 @@ public class PartRecordsResource {
                     check.faults().size(),
                     PartRecordFault.of(check.faults(), check.file().table()),
                     // programs take a note for something to look at, and have the counts in other fields
-                    NoteResponse.of(check.notes().stream()
+                    FileReadingRemarkResponse.of(check.notes().stream()
                                     .filter(note -> !note.key().equals(PartRecordImporter.SUMMARY))
                                     .toList())
                             .orElse(List.of()));
@@ -178,7 +178,7 @@ public class PartRecordsResource {
     @Path("imports")
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @RequiredApiScope(ApiKeyScope.CAPTURE)
-    @BodyLimit(mebibytes = 4)
+    @RequestBodySizeLimit(mebibytes = 4)
     @Operation(
             operationId = "uploadPartRecords",
             summary = "Check a file of part records",
@@ -188,7 +188,8 @@ public class PartRecordsResource {
             responseCode = "201",
             description = "Nothing is written yet",
             content = @Content(schema = @Schema(implementation = PartImportDryRun.class)))
-    public Response read(@BeanParam ArchiveParameter archive, @BeanParam ColumnParameters columns, byte[] file) {
+    public Response read(
+            @BeanParam ZipUploadParameter archive, @BeanParam ImportColumnParameters columns, byte[] file) {
         try {
             String id = fileImportService.upload(
                     PartRecordImporter.KIND, file, archive.in(ImportOptions.NONE), columns.choices());

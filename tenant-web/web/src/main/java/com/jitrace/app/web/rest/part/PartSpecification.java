@@ -13,7 +13,7 @@ public record PartSpecification(
         String hash,
 
         List<PartCharacteristic> characteristics,
-        List<PartAttachment> attachments) {
+        List<SpecificationAttachment> attachments) {
 
     @Schema(
             description =
@@ -59,6 +59,8 @@ public record PartSpecification(
                 specification.characteristics().stream()
                         .map(PartCharacteristic::of)
                         .toList(),
-                specification.attachments().stream().map(PartAttachment::of).toList());
+                specification.attachments().stream()
+                        .map(SpecificationAttachment::of)
+                        .toList());
     }
 }

@@ -17,7 +17,7 @@ public record SpecificationRequest(
         String tracing,
 
         Optional<List<CharacteristicRequest>> characteristics,
-        Optional<List<PartAttachment>> attachments) {
+        Optional<List<SpecificationAttachment>> attachments) {
 
     @Schema(
             description =
@@ -68,7 +68,7 @@ public record SpecificationRequest(
                             .map(CharacteristicRequest::characteristic)
                             .toList(),
                     attachments.orElse(List.of()).stream()
-                            .map(PartAttachment::document)
+                            .map(SpecificationAttachment::document)
                             .toList());
         } catch (IllegalArgumentException misformed) {
             throw RequestValidation.refuse("SPECIFICATION", String.valueOf(misformed.getMessage()));

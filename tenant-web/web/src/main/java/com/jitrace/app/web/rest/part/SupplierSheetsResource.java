@@ -7,13 +7,13 @@ import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.supply.registration.SupplierSheet;
 import com.jitrace.app.supply.registration.SupplierSheetImporter;
 import com.jitrace.app.supply.registration.SupplierSheetService;
-import com.jitrace.app.web.rest.ArchiveParameter;
-import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.FileDownloads;
-import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.ImportColumnParameters;
+import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
-import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.rest.ZipUploadParameter;
+import com.jitrace.app.web.security.operation.RequestBodySizeLimit;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -96,19 +96,19 @@ public class SupplierSheetsResource {
     @POST
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @RequiredApiScope(ApiKeyScope.CODES)
-    @BodyLimit(mebibytes = 10)
+    @RequestBodySizeLimit(mebibytes = 10)
     @Operation(
             operationId = "importSupplierSheet",
             summary = "Enter a supplier's own sheet of parts",
             description =
                     "The columns are serial, lot or heat, certificate, quantity, and one for each characteristic. The answer has the new batch.")
-    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
+    @APIResponseSchema(value = ListChangeResponse.class, responseCode = "200")
     public Response take(
-            @BeanParam SheetParameters said,
-            @BeanParam ArchiveParameter archive,
-            @BeanParam ColumnParameters columns,
+            @BeanParam SupplierSheetParameters said,
+            @BeanParam ZipUploadParameter archive,
+            @BeanParam ImportColumnParameters columns,
             byte[] file) {
-        return ListResponse.of(directImportService.take(
+        return ListChangeResponse.of(directImportService.take(
                 columns.in(SupplierSheetImporter.KIND, archive.in(said.options())), file, Integer.MAX_VALUE));
     }
 

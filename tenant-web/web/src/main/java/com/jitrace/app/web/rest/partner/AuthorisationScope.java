@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.partner;
 
 import com.jitrace.app.web.rest.RequestValidation;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -29,11 +29,11 @@ public interface AuthorisationScope {
     long until();
 
     /** Refuses an act that does not exist. */
-    default Set<AuthorisedAct> knownActs() {
-        Set<AuthorisedAct> known = new HashSet<>();
+    default Set<AuthorisableAct> knownActs() {
+        Set<AuthorisableAct> known = new HashSet<>();
         for (String act : acts()) {
             try {
-                known.add(AuthorisedAct.valueOf(act.toUpperCase(Locale.ROOT)));
+                known.add(AuthorisableAct.valueOf(act.toUpperCase(Locale.ROOT)));
             } catch (IllegalArgumentException e) {
                 throw RequestValidation.refuse(
                         "ACT", "There is no act \"" + act + "\"; usual ones are receive, ship, sell and return.");

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.SecretText;
-import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -45,7 +45,7 @@ public class PartnerSignUpLinksResource {
         return switch (partnerSignUpLinkService.renew(party)) {
             case PartnerSignUpLinkService.Linked linked ->
                 Response.ok(new PartnerLink(new SecretText(linked.token()))).build();
-            case PartnerSignUpLinkService.NotLinked not -> ListResponse.refused(List.of(not.fault()));
+            case PartnerSignUpLinkService.NotLinked not -> ListChangeResponse.refused(List.of(not.fault()));
             case PartnerSignUpLinkService.NoLink none -> throw RequestValidation.notFound();
         };
     }

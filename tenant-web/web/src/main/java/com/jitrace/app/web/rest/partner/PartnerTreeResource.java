@@ -16,13 +16,13 @@ import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnershipState;
-import com.jitrace.app.web.rest.ColumnParameters;
-import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.ImportColumnParameters;
+import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.SubmissionAccepted;
-import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.RequestBodySizeLimit;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -199,7 +199,7 @@ public class PartnerTreeResource {
                                 admitted.party(),
                                 admitted.token().map(SecretText::new)),
                         admitted.submission());
-            case PartnerAdmissionService.NotAdmitted not -> ListResponse.refused(not.faults());
+            case PartnerAdmissionService.NotAdmitted not -> ListChangeResponse.refused(not.faults());
         };
     }
 
@@ -207,7 +207,7 @@ public class PartnerTreeResource {
     @Path("imports")
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @RequiredApiScope(ApiKeyScope.PARTNERS)
-    @BodyLimit(mebibytes = 10)
+    @RequestBodySizeLimit(mebibytes = 10)
     @Operation(operationId = "importPartners", summary = "Admit partners from CSV or XLSX", description = """
             The columns are name, login, kind, places, days and admits, and for a brand partner number, contact, \
             phone, address and salesperson. The only id in the answer is that of the job.
@@ -216,12 +216,12 @@ public class PartnerTreeResource {
             its own key countersigns once for up to 400 new or renewed authorisations, and once for each move to \
             another province.\
             """)
-    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
+    @APIResponseSchema(value = ListChangeResponse.class, responseCode = "200")
     public Response take(
             @Parameter(description = UNDER) @QueryParam("under") @DefaultValue("") String under,
-            @BeanParam ColumnParameters columns,
+            @BeanParam ImportColumnParameters columns,
             byte[] file) {
-        return ListResponse.of(directImportService.take(
+        return ListChangeResponse.of(directImportService.take(
                 columns.in(PartnerImporter.KIND, ImportOptions.of(PartnerImporter.UNDER, under)), file, 0));
     }
 

@@ -4,14 +4,14 @@ import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.governance.PartnerInvitationService;
 import com.jitrace.app.governance.PartnerVisibilityService;
-import com.jitrace.app.governance.territory.TypedTerritory;
+import com.jitrace.app.governance.territory.TerritoryInput;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.organisation.partner.PartnerLookup;
-import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RequestWithAlternatives;
 import com.jitrace.app.web.rest.RestResponses;
@@ -194,10 +194,10 @@ public class PartnersResource {
             throw RequestValidation.refuse(
                     "SCOPE_FORM", "\"regions\" takes ISO 3166 codes. Name cities and counties in \"territory\".");
         }
-        TypedTerritory territory = TypedTerritory.read(
+        TerritoryInput territory = TerritoryInput.read(
                 "territory", String.join(";", request.territory().orElse(List.of())));
         if (!territory.faults().isEmpty()) {
-            return ListResponse.refused(territory.faults());
+            return ListChangeResponse.refused(territory.faults());
         } else if (!territory.liesIn(request.regions())) {
             throw RequestValidation.refuse(
                     "SCOPE_FORM", "Each place of \"territory\" must lie in one of the \"regions\".");

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
@@ -96,7 +96,7 @@ public class TerritoriesResource {
             case TerritoryService.Moved moved ->
                 Response.accepted(new SubmissionAccepted(moved.submissions(), Optional.empty(), Optional.empty()))
                         .build();
-            case TerritoryService.NotMoved not -> ListResponse.refused(not.faults());
+            case TerritoryService.NotMoved not -> ListChangeResponse.refused(not.faults());
             case TerritoryService.UnknownPartner unknown -> throw RequestValidation.notFound();
         };
     }

@@ -18,13 +18,13 @@ import com.jitrace.app.passport.writing.PassportService;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.LocalisableMessage;
-import com.jitrace.app.web.rest.ColumnParameters;
-import com.jitrace.app.web.rest.ListResponse;
-import com.jitrace.app.web.rest.NoteResponse;
+import com.jitrace.app.web.rest.FileReadingRemarkResponse;
+import com.jitrace.app.web.rest.ImportColumnParameters;
+import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.RequestBodySizeLimit;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import com.jitrace.spi.PassportField;
 import jakarta.enterprise.context.RequestScoped;
@@ -75,7 +75,7 @@ public class PassportsResource {
     public record PassportsWritten(
             int versions,
             List<Long> submissions,
-            Optional<List<NoteResponse>> notes,
+            Optional<List<FileReadingRemarkResponse>> notes,
 
             @Schema(description = "Places in the document whose values were not taken")
             Optional<List<String>> unused,
@@ -298,7 +298,7 @@ public class PassportsResource {
         "application/json"
     })
     @RequiredApiScope(ApiKeyScope.CATALOGUE)
-    @BodyLimit(mebibytes = 10)
+    @RequestBodySizeLimit(mebibytes = 10)
     @Operation(operationId = "importPassports", summary = "Import passports from CSV, XLSX or JSON", description = """
             A table has the columns gtin, lot, code and the fields' ids. JSON is one passport of EN 18223.
 
@@ -317,7 +317,7 @@ public class PassportsResource {
                     @Content(mediaType = "application/json", schema = @Schema(implementation = PassportsWritten.class)))
     public Response take(
             byte[] file,
-            @BeanParam ColumnParameters columns,
+            @BeanParam ImportColumnParameters columns,
             @Parameter(description = "Replaces the subject that a JSON document names")
                     @QueryParam("subject")
                     @DefaultValue("")
@@ -329,7 +329,7 @@ public class PassportsResource {
                 PassportImporter.PORTION_ROWS_MAX);
         return switch (imported.outcome()) {
             case SaveResult.NotStored not ->
-                ListResponse.refused(
+                ListChangeResponse.refused(
                         PassportImportFile.isDocument(file)
                                 ? not.faults().stream()
                                         .map(fault -> fault.inLine(0))
@@ -354,7 +354,7 @@ public class PassportsResource {
         return switch (euRegistryFileService.make(request.subjects())) {
             case EuRegistryFileService.RegistryFile file ->
                 Response.ok(file.entries()).build();
-            case EuRegistryFileService.NoRegistryFile none -> ListResponse.refused(none.faults());
+            case EuRegistryFileService.NoRegistryFile none -> ListChangeResponse.refused(none.faults());
         };
     }
 
@@ -362,7 +362,7 @@ public class PassportsResource {
         return switch (outcome) {
             case PassportResult.Drafted drafted ->
                 Response.ok(PassportDraftsResource.DraftSaved.of(drafted)).build();
-            case PassportResult.NotWritten not -> ListResponse.refused(not.faults());
+            case PassportResult.NotWritten not -> ListChangeResponse.refused(not.faults());
             case PassportResult.Written written ->
                 answer(
                         written.versions(),
@@ -378,7 +378,8 @@ public class PassportsResource {
         PassportsWritten body = new PassportsWritten(
                 versions,
                 submissions,
-                NoteResponse.of(notes.stream().filter(unused.negate()).toList()),
+                FileReadingRemarkResponse.of(
+                        notes.stream().filter(unused.negate()).toList()),
                 RestResponses.unlessEmpty(notes.stream()
                         .filter(unused)
                         .map(note -> note.arguments().getFirst())

@@ -6,8 +6,8 @@ import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.supply.purchasing.PartOrder;
-import com.jitrace.app.supply.purchasing.PartOrderLinkService;
 import com.jitrace.app.supply.purchasing.PartOrderService;
+import com.jitrace.app.supply.purchasing.SupplierUploadLinkService;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
@@ -68,7 +68,7 @@ public class PartOrdersResource {
     private PartOrderService partOrderService;
 
     @Inject
-    private PartOrderLinkService partOrderLinkService;
+    private SupplierUploadLinkService supplierUploadLinkService;
 
     @Inject
     private BaseUrl base;
@@ -81,7 +81,7 @@ public class PartOrdersResource {
             summary = "Make the link with which a supplier sends its sheets",
             description = "For an open order; it ends the earlier link. The supplier needs no account.")
     public PartOrderLink link(@PathParam("id") String id) {
-        return partOrderLinkService
+        return supplierUploadLinkService
                 .create(PartOrderId.key(id))
                 .map(link -> new PartOrderLink(
                         new SecretText(base.value() + link.path().reveal()), link.expires()))

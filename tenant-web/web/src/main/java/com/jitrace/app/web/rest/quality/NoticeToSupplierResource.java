@@ -42,7 +42,7 @@ public class NoticeToSupplierResource {
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     @Operation(operationId = "listNoticeClaims", summary = "List the suppliers' answers to a notice")
-    public List<SupplierClaim> all(@PathParam("id") String notice) {
+    public List<SentQualityClaim> all(@PathParam("id") String notice) {
         demandKnown(notice);
         return claims(notice);
     }
@@ -53,7 +53,7 @@ public class NoticeToSupplierResource {
             summary = "Send a quality notice to the suppliers",
             description =
                     "Sends an own, open notice to each supplier that made some of the goods and does not have it yet. The answer has all claims of the notice.")
-    @APIResponseSchema(value = SupplierClaim[].class, responseCode = "201")
+    @APIResponseSchema(value = SentQualityClaim[].class, responseCode = "201")
     public Response send(@PathParam("id") String notice, SupplierClaimRequest request) {
         demandKnown(notice);
         QualityClaimService.Outcome outcome =
@@ -72,7 +72,7 @@ public class NoticeToSupplierResource {
         }
     }
 
-    private List<SupplierClaim> claims(String notice) {
-        return qualityClaimService.of(notice).stream().map(SupplierClaim::of).toList();
+    private List<SentQualityClaim> claims(String notice) {
+        return qualityClaimService.of(notice).stream().map(SentQualityClaim::of).toList();
     }
 }

@@ -41,8 +41,10 @@ public class QualityClaimsResource {
             operationId = "listSupplierClaims",
             summary = "List the claims that a supplier received",
             description = "The newest 500 of each manufacturer. Listing them does not mark them as read.")
-    public List<SupplierClaim> all() {
-        return qualityClaimAnswerService.all().stream().map(SupplierClaim::of).toList();
+    public List<SentQualityClaim> all() {
+        return qualityClaimAnswerService.all().stream()
+                .map(SentQualityClaim::of)
+                .toList();
     }
 
     @POST
@@ -51,8 +53,8 @@ public class QualityClaimsResource {
             operationId = "readSupplierClaim",
             summary = "Mark a claim as read",
             description = "The manufacturer sees that it was read.")
-    public SupplierClaim read(@PathParam("id") String id) {
-        return qualityClaimAnswerService.read(id).map(SupplierClaim::of).orElseThrow(RequestValidation::notFound);
+    public SentQualityClaim read(@PathParam("id") String id) {
+        return qualityClaimAnswerService.read(id).map(SentQualityClaim::of).orElseThrow(RequestValidation::notFound);
     }
 
     @POST

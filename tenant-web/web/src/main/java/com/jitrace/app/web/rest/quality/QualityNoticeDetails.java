@@ -1,11 +1,11 @@
 package com.jitrace.app.web.rest.quality;
 
-import com.jitrace.app.supply.quality.FaultDescription;
+import com.jitrace.app.supply.quality.DefectAndRemedyText;
 import com.jitrace.app.supply.quality.FaultSeverity;
 import com.jitrace.app.supply.quality.QualityNotice;
 import com.jitrace.app.supply.quality.QualityNoticeViewService;
 import com.jitrace.app.supply.trace.TraceOrigin;
-import com.jitrace.app.web.rest.assembly.TraceReach;
+import com.jitrace.app.web.rest.assembly.WhereUsedTotals;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -43,7 +43,7 @@ public record QualityNoticeDetails(
         @Schema(description = "For a supplier: the manufacturers that it is meant for")
         List<QualityNoticeDelivery> told,
 
-        @Schema(description = "Left out in the state GIVEN") Optional<TraceReach> reach) {
+        @Schema(description = "Left out in the state GIVEN") Optional<WhereUsedTotals> reach) {
 
     public record QualityNoticeStep(
             QualityNotice.State state,
@@ -60,9 +60,9 @@ public record QualityNoticeDetails(
             @Schema(description = "When it was delivered, in milliseconds since 1970; 0 if not yet")
             long at) {}
 
-    static QualityNoticeDetails of(QualityNoticeViewService.View view, Optional<TraceReach> reach) {
+    static QualityNoticeDetails of(QualityNoticeViewService.View view, Optional<WhereUsedTotals> reach) {
         QualityNotice notice = view.notice();
-        FaultDescription fault = notice.finding();
+        DefectAndRemedyText fault = notice.finding();
         return new QualityNoticeDetails(
                 notice.id(),
                 notice.state(),

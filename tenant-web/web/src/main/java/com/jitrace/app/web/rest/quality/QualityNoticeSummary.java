@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.quality;
 
-import com.jitrace.app.supply.quality.FaultDescription;
+import com.jitrace.app.supply.quality.DefectAndRemedyText;
 import com.jitrace.app.supply.quality.FaultSeverity;
 import com.jitrace.app.supply.quality.QualityNotice;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -25,7 +25,7 @@ public record QualityNoticeSummary(
         @Schema(description = "When it reached this organisation, in milliseconds since 1970")
         long enteredAt) {
     static QualityNoticeSummary of(QualityNotice notice) {
-        FaultDescription fault = notice.finding();
+        DefectAndRemedyText fault = notice.finding();
         return new QualityNoticeSummary(
                 notice.id(),
                 notice.state(),

@@ -2,9 +2,9 @@ package com.jitrace.app.web.rest.quality;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.supply.quality.CustomerWarningService;
-import com.jitrace.app.supply.quality.FaultDescription;
+import com.jitrace.app.supply.quality.DefectAndRemedyText;
 import com.jitrace.app.supply.quality.FaultSeverity;
+import com.jitrace.app.supply.quality.ManufacturerWarningService;
 import com.jitrace.app.supply.quality.QualityNotice;
 import com.jitrace.app.supply.quality.QualityNoticeHandlingService;
 import com.jitrace.app.supply.quality.QualityNoticeService;
@@ -12,7 +12,7 @@ import com.jitrace.app.supply.quality.QualityNoticeViewService;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.rest.assembly.TraceReach;
+import com.jitrace.app.web.rest.assembly.WhereUsedTotals;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -53,14 +53,14 @@ public class QualityNoticesResource {
 
             @Schema(enumeration = {"CRITICAL", "MAJOR", "MINOR"})
             String severity) {
-        FaultDescription fault() {
+        DefectAndRemedyText fault() {
             try {
-                return new FaultDescription(words, remedy, FaultSeverity.valueOf(severity));
+                return new DefectAndRemedyText(words, remedy, FaultSeverity.valueOf(severity));
             } catch (IllegalArgumentException e) {
                 throw RequestValidation.refuse(
                         "FINDING",
-                        "A notice has words of 1 to " + FaultDescription.WORDS_CHARACTERS_MAX
-                                + " characters, a remedy of 1 to " + FaultDescription.REMEDY_CHARACTERS_MAX
+                        "A notice has words of 1 to " + DefectAndRemedyText.WORDS_CHARACTERS_MAX
+                                + " characters, a remedy of 1 to " + DefectAndRemedyText.REMEDY_CHARACTERS_MAX
                                 + ", and the severity CRITICAL, MAJOR or MINOR.");
             }
         }
@@ -105,7 +105,7 @@ public class QualityNoticesResource {
     private QualityNoticeHandlingService qualityNoticeHandlingService;
 
     @Inject
-    private CustomerWarningService customerWarningService;
+    private ManufacturerWarningService manufacturerWarningService;
 
     @GET
     @Allowed({Role.SUPPLIER, Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
@@ -144,7 +144,7 @@ public class QualityNoticesResource {
                 view,
                 view.notice().state() == QualityNotice.State.GIVEN
                         ? Optional.empty()
-                        : Optional.of(TraceReach.of(qualityNoticeViewService.reach(view))));
+                        : Optional.of(WhereUsedTotals.of(qualityNoticeViewService.reach(view))));
     }
 
     @POST
@@ -181,7 +181,7 @@ public class QualityNoticesResource {
     @Operation(operationId = "warnCustomers", summary = "Warn the manufacturers that have a notice's goods")
     @APIResponse(responseCode = "204", description = "They are being warned")
     public void warn(@PathParam("id") String id, CustomerWarningRequest request) {
-        done(customerWarningService.warn(id, request.words()));
+        done(manufacturerWarningService.warn(id, request.words()));
     }
 
     @POST
@@ -190,7 +190,7 @@ public class QualityNoticesResource {
     @Operation(operationId = "giveAllClear", summary = "Take a warning to manufacturers back")
     @APIResponse(responseCode = "204", description = "Their warnings are being ended")
     public void clear(@PathParam("id") String id) {
-        done(customerWarningService.clear(id));
+        done(manufacturerWarningService.clear(id));
     }
 
     private static QualityNoticeHandlingService.Done done(QualityNoticeHandlingService.Outcome outcome) {

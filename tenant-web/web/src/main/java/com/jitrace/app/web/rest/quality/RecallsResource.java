@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.quality;
 
-import com.jitrace.app.consumer.message.RecallReachService;
+import com.jitrace.app.consumer.message.RecallOwnersReachedService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.recall.AssemblyRecallService;
@@ -132,7 +132,7 @@ public class RecallsResource {
             long failed) {}
 
     @Inject
-    private RecallReachService recallReachService;
+    private RecallOwnersReachedService recallOwnersReachedService;
 
     @Inject
     private RecallService recallService;
@@ -171,7 +171,7 @@ public class RecallsResource {
     public List<RecallOwners> owners() {
         return recallService.published().stream()
                 .filter(recall -> !recall.lifted())
-                .flatMap(recall -> recallReachService.count(recall.id()).stream()
+                .flatMap(recall -> recallOwnersReachedService.count(recall.id()).stream()
                         .map(reach -> new RecallOwners(
                                 recall.id(),
                                 recall.subject(),

@@ -11,11 +11,11 @@ import com.jitrace.app.organisation.site.SiteForm;
 import com.jitrace.app.organisation.site.SiteImporter;
 import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.organisation.site.SiteStaffService;
-import com.jitrace.app.web.rest.ColumnParameters;
-import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.ImportColumnParameters;
+import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
-import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.RequestBodySizeLimit;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -128,9 +128,9 @@ public class SitesResource {
     @Consumes("application/json")
     @RequiredApiScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "writeSite", summary = "Add or change a site")
-    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
+    @APIResponseSchema(value = ListChangeResponse.class, responseCode = "200")
     public Response write(SiteRequest site) {
-        return ListResponse.of(siteService.save(
+        return ListChangeResponse.of(siteService.save(
                 site.id().orElse(""),
                 new SiteForm(
                         site.name(),
@@ -146,14 +146,14 @@ public class SitesResource {
     @Path("imports")
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @RequiredApiScope(ApiKeyScope.PARTNERS)
-    @BodyLimit(mebibytes = 10)
+    @RequestBodySizeLimit(mebibytes = 10)
     @Operation(
             operationId = "importSites",
             summary = "Import sites from CSV or XLSX",
             description = "The columns are name, kind, country, region, city, address, gln, link and partner.")
-    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
-    public Response take(@BeanParam ColumnParameters columns, byte[] file) {
-        return ListResponse.of(
+    @APIResponseSchema(value = ListChangeResponse.class, responseCode = "200")
+    public Response take(@BeanParam ImportColumnParameters columns, byte[] file) {
+        return ListChangeResponse.of(
                 directImportService.take(columns.in(SiteImporter.KIND, ImportOptions.NONE), file, Integer.MAX_VALUE));
     }
 

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.site;
 
-import com.jitrace.app.goods.movement.ShopSaleService;
+import com.jitrace.app.goods.movement.TillSaleService;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
@@ -37,7 +37,7 @@ public class TillResource {
     public record TillRequest(List<String> codes) {}
 
     @Inject
-    private ShopSaleService shopSaleService;
+    private TillSaleService tillSaleService;
 
     @POST
     @Path("sales")
@@ -53,7 +53,7 @@ public class TillResource {
             @Context HttpServletRequest http,
             @Context UriInfo address) {
         return RestResponses.recorded(
-                shopSaleService.sell(
+                tillSaleService.sell(
                         new GoodsSelection.Codes(request.codes()),
                         RestResponses.keyed(http, address, language.chosen())),
                 language.chosen(),
@@ -67,6 +67,6 @@ public class TillResource {
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response takeBack(TillRequest request, @BeanParam ResponseLanguage language) {
         return RestResponses.recorded(
-                shopSaleService.takeBack(new GoodsSelection.Codes(request.codes())), language.chosen(), Map.of());
+                tillSaleService.takeBack(new GoodsSelection.Codes(request.codes())), language.chosen(), Map.of());
     }
 }

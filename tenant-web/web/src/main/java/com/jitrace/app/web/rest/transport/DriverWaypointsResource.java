@@ -42,11 +42,11 @@ public class DriverWaypointsResource {
     @POST
     @Consumes("application/json")
     @Operation(operationId = "addDriverWaypoints", summary = "Add positions with a driver's link")
-    @APIResponseSchema(value = WaypointsAdded.class, responseCode = "200")
+    @APIResponseSchema(value = WaypointsAddedResponse.class, responseCode = "200")
     public Response add(DriverWaypointsRequest request, @BeanParam ResponseLanguage language) {
         return driverLinkService
                 .add(request.link(), PositionRequest.read(request.points(), request.datum(), clock.millis()))
-                .map(added -> WaypointsAdded.of(added, language))
+                .map(added -> WaypointsAddedResponse.of(added, language))
                 .orElseGet(() -> RestResponses.refused(
                         "LINK_ENDED",
                         "The link has ended",

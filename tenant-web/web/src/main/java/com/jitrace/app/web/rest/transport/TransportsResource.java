@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.transport;
 
 import com.jitrace.app.goods.transport.DriverLinkService;
 import com.jitrace.app.goods.transport.ForwarderDetails;
-import com.jitrace.app.goods.transport.OpenShipment;
+import com.jitrace.app.goods.transport.ShipmentWithoutTransport;
 import com.jitrace.app.goods.transport.Transport;
 import com.jitrace.app.goods.transport.TransportQueries;
 import com.jitrace.app.goods.transport.TransportService;
@@ -13,7 +13,7 @@ import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.ResponseLanguage;
@@ -66,7 +66,7 @@ public class TransportsResource {
             @Schema(description = FORWARDER_NAME) Optional<String> forwarderName,
             Optional<String> trackingNumber,
             Optional<Boolean> byAir) {
-        private boolean takes(OpenShipment one) {
+        private boolean takes(ShipmentWithoutTransport one) {
             return to.map(one.receiver()::equals).orElse(true)
                     && despatch.map(one.despatch()::equalsIgnoreCase).orElse(true)
                     && shipments.map(ids -> ids.contains(one.id())).orElse(true);
@@ -210,14 +210,14 @@ public class TransportsResource {
     @RequestBody(content = @Content(example = """
             {"despatch": "80012345", "forwarderName": "Nordfracht", "trackingNumber": "TR-4711"}
             """))
-    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
+    @APIResponseSchema(value = ListChangeResponse.class, responseCode = "200")
     public Response open(TransportRequest request) {
         if (request.to().isEmpty()
                 && request.despatch().isEmpty()
                 && request.shipments().isEmpty()) {
             throw RequestValidation.missing("to");
         }
-        return ListResponse.of(transportService.open(
+        return ListChangeResponse.of(transportService.open(
                 request::takes,
                 new ForwarderDetails(
                         request.forwarder().orElse(""),
@@ -239,9 +239,9 @@ public class TransportsResource {
     @Consumes("application/json")
     @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "changeTransport", summary = "Change forwarder or tracking number")
-    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
+    @APIResponseSchema(value = ListChangeResponse.class, responseCode = "200")
     public Response change(@PathParam("id") String id, ForwardingRequest request) {
-        return ListResponse.of(transportQueries
+        return ListChangeResponse.of(transportQueries
                 .find(id)
                 .flatMap(found -> transportService.change(id, request.over(found.transport())))
                 .orElseThrow(RequestValidation::notFound));
@@ -311,7 +311,7 @@ public class TransportsResource {
             {"points": [{"latitude": 52.3759, "longitude": 9.732, "accuracy": 15,
             "at": "2027-03-02T14:05:00+01:00"}]}
             """))
-    @APIResponseSchema(value = WaypointsAdded.class, responseCode = "200")
+    @APIResponseSchema(value = WaypointsAddedResponse.class, responseCode = "200")
     public Response add(
             @PathParam("id") String id,
             WaypointsRequest request,
@@ -320,7 +320,7 @@ public class TransportsResource {
         Waypoint.WaypointSource source = "app".equals(headers.getHeaderString("X-JiTrace"))
                 ? Waypoint.WaypointSource.APP
                 : Waypoint.WaypointSource.REST;
-        return WaypointsAdded.of(
+        return WaypointsAddedResponse.of(
                 waypointService
                         .add(id, PositionRequest.read(request.points(), request.datum(), clock.millis()), source)
                         .orElseThrow(RequestValidation::notFound),

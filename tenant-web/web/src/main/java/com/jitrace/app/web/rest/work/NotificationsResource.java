@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.work;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.notification.Notifications;
+import com.jitrace.app.organisation.notification.UserNotificationReader;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -46,7 +46,7 @@ public class NotificationsResource {
             long upTo) {}
 
     @Inject
-    private Notifications notifications;
+    private UserNotificationReader userNotificationReader;
 
     @GET
     @Allowed({
@@ -61,7 +61,7 @@ public class NotificationsResource {
     @Operation(
             operationId = "listNotifications",
             summary = "List unseen notifications",
-            description = "Newest first, " + Notifications.ROWS_MAX + " in an answer.")
+            description = "Newest first, " + UserNotificationReader.ROWS_MAX + " in an answer.")
     @APIResponse(
             responseCode = "200",
             headers =
@@ -72,10 +72,10 @@ public class NotificationsResource {
             content = @Content(schema = @Schema(implementation = NotificationAnswer[].class)))
     public Response unseen(
             @QueryParam("before") @Parameter(description = OlderRowsLink.BEFORE) @Nullable String before) {
-        List<NotificationAnswer> rows = notifications.unseenBefore(OlderRowsLink.before(before)).stream()
+        List<NotificationAnswer> rows = userNotificationReader.unseenBefore(OlderRowsLink.before(before)).stream()
                 .map(notice -> new NotificationAnswer(notice.id(), notice.kind(), notice.argument(), notice.toldAt()))
                 .toList();
-        return OlderRowsLink.answer(rows, Notifications.ROWS_MAX, last -> "notices?before=" + last.id());
+        return OlderRowsLink.answer(rows, UserNotificationReader.ROWS_MAX, last -> "notices?before=" + last.id());
     }
 
     @POST
@@ -85,8 +85,8 @@ public class NotificationsResource {
     @Operation(
             operationId = "markNotificationsSeen",
             summary = "Mark notifications as seen",
-            description = "The newest " + Notifications.ROWS_MAX + " unseen ones up to and including this id.")
+            description = "The newest " + UserNotificationReader.ROWS_MAX + " unseen ones up to and including this id.")
     public void seen(NotificationsSeen request) {
-        notifications.seen(request.upTo());
+        userNotificationReader.seen(request.upTo());
     }
 }

@@ -21,13 +21,13 @@ public class AnonymousRateLimits {
     private static final int MAIL_ADDRESSES_AN_HOUR = 100;
     private static final int SHELF_GROWTH_CHARACTERS_A_DAY = 8 << 20;
 
-    private final AddressBackoff signIns;
-    private final AddressBackoff applications;
-    private final AddressBackoff links;
-    private final AddressBackoff proofs;
-    private final AddressBackoff reports;
-    private final AddressBackoff papers;
-    private final AddressBackoff shelves;
+    private final IpAddressBackoff signIns;
+    private final IpAddressBackoff applications;
+    private final IpAddressBackoff links;
+    private final IpAddressBackoff proofs;
+    private final IpAddressBackoff reports;
+    private final IpAddressBackoff papers;
+    private final IpAddressBackoff shelves;
     private final NetworkRateAllowance signOns;
     private final NetworkRateAllowance statusLists;
     private final NetworkRateAllowance shelfWrites;
@@ -36,13 +36,13 @@ public class AnonymousRateLimits {
 
     @Inject
     public AnonymousRateLimits(Clock clock) {
-        signIns = new AddressBackoff(clock, WRONG_SIGN_INS_FREE);
-        applications = new AddressBackoff(clock, APPLICATIONS_FREE);
-        links = new AddressBackoff(clock, LINKS_FREE);
-        proofs = new AddressBackoff(clock, PROOFS_FREE);
-        reports = new AddressBackoff(clock, REPORTS_FREE);
-        papers = new AddressBackoff(clock, PAPERS_FREE);
-        shelves = new AddressBackoff(clock, SHELVES_FREE);
+        signIns = new IpAddressBackoff(clock, WRONG_SIGN_INS_FREE);
+        applications = new IpAddressBackoff(clock, APPLICATIONS_FREE);
+        links = new IpAddressBackoff(clock, LINKS_FREE);
+        proofs = new IpAddressBackoff(clock, PROOFS_FREE);
+        reports = new IpAddressBackoff(clock, REPORTS_FREE);
+        papers = new IpAddressBackoff(clock, PAPERS_FREE);
+        shelves = new IpAddressBackoff(clock, SHELVES_FREE);
         signOns = new NetworkRateAllowance(clock, SIGN_ON_STEPS_A_MINUTE, Duration.ofMinutes(1));
         statusLists = new NetworkRateAllowance(clock, STATUS_LISTS_A_MINUTE, Duration.ofMinutes(1));
         shelfWrites = new NetworkRateAllowance(clock, SHELF_WRITES_A_MINUTE, Duration.ofMinutes(1));
@@ -50,7 +50,7 @@ public class AnonymousRateLimits {
         shelfGrowth = new NetworkRateAllowance(clock, SHELF_GROWTH_CHARACTERS_A_DAY, Duration.ofDays(1));
     }
 
-    public AddressBackoff signIns() {
+    public IpAddressBackoff signIns() {
         return signIns;
     }
 
@@ -105,7 +105,7 @@ public class AnonymousRateLimits {
         return statusLists.take(address, 1);
     }
 
-    private static long take(AddressBackoff delay, String address) {
+    private static long take(IpAddressBackoff delay, String address) {
         long wait = delay.waitSeconds(address);
         if (wait == 0) {
             delay.tried(address);

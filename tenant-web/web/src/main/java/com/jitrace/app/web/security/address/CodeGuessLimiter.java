@@ -72,7 +72,7 @@ public class CodeGuessLimiter {
 
     /** The price of an answer about an unknown code. */
     Price price(String address) {
-        Window window = windows.getIfPresent(AddressBackoff.prefix(address));
+        Window window = windows.getIfPresent(IpAddressBackoff.prefix(address));
         int guesses = window == null || window.endsAt() <= clock.millis() ? 0 : window.guesses();
         return guesses < FREE ? Price.FREE : guesses < WITH_WORK_MAX ? Price.WORK : Price.NONE;
     }
@@ -82,7 +82,7 @@ public class CodeGuessLimiter {
         long now = clock.millis();
         windows.asMap()
                 .merge(
-                        AddressBackoff.prefix(address),
+                        IpAddressBackoff.prefix(address),
                         new Window(now + WINDOW.toMillis(), 1),
                         (known, fresh) ->
                                 known.endsAt() <= now ? fresh : new Window(known.endsAt(), known.guesses() + 1));
@@ -96,7 +96,7 @@ public class CodeGuessLimiter {
      * @return {@link Price#FREE} when it can be answered, otherwise what is needed
      */
     public Price ask(String address, String code, String solution) {
-        String asked = AddressBackoff.prefix(address) + " " + code;
+        String asked = IpAddressBackoff.prefix(address) + " " + code;
         if (answered.getIfPresent(asked) != null) {
             return Price.FREE;
         }
@@ -141,7 +141,7 @@ public class CodeGuessLimiter {
             Mac mac = Mac.getInstance(MAC);
             mac.init(new SecretKeySpec(key, MAC));
             byte[] tag =
-                    mac.doFinal((AddressBackoff.prefix(address) + " " + window).getBytes(StandardCharsets.US_ASCII));
+                    mac.doFinal((IpAddressBackoff.prefix(address) + " " + window).getBytes(StandardCharsets.US_ASCII));
             return HexFormat.of().formatHex(Arrays.copyOf(tag, KEY_BYTES / 2));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java has " + MAC, e);

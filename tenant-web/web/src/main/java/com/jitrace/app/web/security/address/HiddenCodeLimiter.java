@@ -42,13 +42,13 @@ public class HiddenCodeLimiter {
         if (ofItem.count() >= FREE_FOR_AN_ITEM && clock.millis() < ofItem.lastAt() + DELAY_MILLIS) {
             return CodeGuessLimiter.Price.NONE;
         }
-        return of(AddressBackoff.prefix(address)).count() < FREE_FOR_A_NETWORK || work.take(address, solution)
+        return of(IpAddressBackoff.prefix(address)).count() < FREE_FOR_A_NETWORK || work.take(address, solution)
                 ? CodeGuessLimiter.Price.FREE
                 : CodeGuessLimiter.Price.WORK;
     }
 
     public void wrong(String address, String item) {
-        for (String key : List.of(address + " " + item, AddressBackoff.prefix(address))) {
+        for (String key : List.of(address + " " + item, IpAddressBackoff.prefix(address))) {
             wrong.merge(
                     key,
                     new WrongCodes(1, clock.millis()),

@@ -48,7 +48,7 @@ final class NetworkRateAllowance {
     }
 
     private static String network(String address) {
-        String prefix = AddressBackoff.prefix(address);
+        String prefix = IpAddressBackoff.prefix(address);
         return prefix.substring(0, Math.min(prefix.length(), PREFIX_DIGITS_MAX));
     }
 }

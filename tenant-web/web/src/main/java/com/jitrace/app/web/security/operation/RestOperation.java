@@ -57,7 +57,10 @@ public record RestOperation(Method method) {
     }
 
     public long bodyBytesMax() {
-        return (long) annotation(BodyLimit.class).map(BodyLimit::mebibytes).orElse(1) << 20;
+        return (long) annotation(RequestBodySizeLimit.class)
+                        .map(RequestBodySizeLimit::mebibytes)
+                        .orElse(1)
+                << 20;
     }
 
     boolean consumes(String contentType) {

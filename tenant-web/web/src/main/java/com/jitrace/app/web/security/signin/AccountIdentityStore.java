@@ -17,13 +17,16 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 public class AccountIdentityStore implements IdentityStore {
     private final AccountService accountService;
-    private final SignInDelay delay;
+    private final SignInDelayReason signInDelayReason;
     private final ApiKeyAuthenticator apiKeyAuthenticator;
 
     @Inject
-    AccountIdentityStore(AccountService accountService, SignInDelay delay, ApiKeyAuthenticator apiKeyAuthenticator) {
+    AccountIdentityStore(
+            AccountService accountService,
+            SignInDelayReason signInDelayReason,
+            ApiKeyAuthenticator apiKeyAuthenticator) {
         this.accountService = accountService;
-        this.delay = delay;
+        this.signInDelayReason = signInDelayReason;
         this.apiKeyAuthenticator = apiKeyAuthenticator;
     }
 
@@ -49,10 +52,10 @@ public class AccountIdentityStore implements IdentityStore {
             if (outcome instanceof AccountService.Welcome welcome) {
                 return valid(new SignedInPrincipal(welcome.who()));
             } else if (outcome instanceof AccountService.WaitFirst wait) {
-                delay.of(wait.seconds());
+                signInDelayReason.of(wait.seconds());
             }
         } catch (NoFreeSlotException busy) {
-            delay.because(busy);
+            signInDelayReason.because(busy);
         }
         return CredentialValidationResult.INVALID_RESULT;
     }

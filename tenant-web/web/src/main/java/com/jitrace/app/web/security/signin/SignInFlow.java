@@ -30,14 +30,18 @@ public class SignInFlow {
 
     private final SecurityContext security;
     private final SessionGuard sessions;
-    private final SignInDelay delay;
+    private final SignInDelayReason signInDelayReason;
     private final AnonymousRateLimits rateLimits;
 
     @Inject
-    SignInFlow(SecurityContext security, SessionGuard sessions, SignInDelay delay, AnonymousRateLimits rateLimits) {
+    SignInFlow(
+            SecurityContext security,
+            SessionGuard sessions,
+            SignInDelayReason signInDelayReason,
+            AnonymousRateLimits rateLimits) {
         this.security = security;
         this.sessions = sessions;
-        this.delay = delay;
+        this.signInDelayReason = signInDelayReason;
         this.rateLimits = rateLimits;
     }
 
@@ -53,9 +57,9 @@ public class SignInFlow {
         if (status == AuthenticationStatus.SUCCESS) {
             return new Welcome();
         }
-        delay.throwIfBusy();
+        signInDelayReason.throwIfBusy();
         rateLimits.signIns().tried(ClientAddress.of(request));
-        return delay.seconds() > 0 ? new Wait(delay.seconds()) : new Wrong();
+        return signInDelayReason.seconds() > 0 ? new Wait(signInDelayReason.seconds()) : new Wrong();
     }
 
     boolean admit(HttpServletRequest request, HttpServletResponse response, SignedInUser who) {

@@ -39,13 +39,13 @@ class RangeFormTest {
 
     @Test
     void numbersAreSaidAndReadAsPeopleCount() {
-        assertThat(ItemNumberConversion.forPeople("7F3KQ 57-59")).isEqualTo("7F3KQ 58–60");
-        assertThat(ItemNumberConversion.forPeople("7F3KQ 0-0")).isEqualTo("7F3KQ 1");
-        assertThat(ItemNumberConversion.forPeople("7F3KQ0000000000000AB")).isEqualTo("7F3KQ0000000000000AB");
-        assertThat(ItemNumberConversion.fromPeople("7F3KQ 58–60")).isEqualTo("7F3KQ 57-59");
-        assertThat(ItemNumberConversion.fromPeople("7f3kq 1")).isEqualTo("7f3kq 0-0");
-        assertThat(ItemNumberConversion.fromPeople("395060000000000016")).isEqualTo("395060000000000016");
-        assertThat(ItemNumberConversion.fromPeople("7F3KQ 0"))
+        assertThat(ItemNumberIndexConverter.forPeople("7F3KQ 57-59")).isEqualTo("7F3KQ 58–60");
+        assertThat(ItemNumberIndexConverter.forPeople("7F3KQ 0-0")).isEqualTo("7F3KQ 1");
+        assertThat(ItemNumberIndexConverter.forPeople("7F3KQ0000000000000AB")).isEqualTo("7F3KQ0000000000000AB");
+        assertThat(ItemNumberIndexConverter.fromPeople("7F3KQ 58–60")).isEqualTo("7F3KQ 57-59");
+        assertThat(ItemNumberIndexConverter.fromPeople("7f3kq 1")).isEqualTo("7f3kq 0-0");
+        assertThat(ItemNumberIndexConverter.fromPeople("395060000000000016")).isEqualTo("395060000000000016");
+        assertThat(ItemNumberIndexConverter.fromPeople("7F3KQ 0"))
                 .as("there is no item 0")
                 .isEqualTo("7F3KQ 0 ?");
     }

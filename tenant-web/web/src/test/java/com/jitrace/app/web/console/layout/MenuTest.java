@@ -2,10 +2,10 @@ package com.jitrace.app.web.console.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.insight.stock.OrganisationUsageQueries;
+import com.jitrace.app.insight.stock.OrganisationFeaturesInUseQueries;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import java.time.ZoneOffset;
@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class MenuTest {
-    private static final OrganisationUsageQueries.Profile ALL = new OrganisationUsageQueries.Profile(
-            true, true, true, true, true, true, ZoneOffset.UTC, Set.of(Feature.values()));
+    private static final OrganisationFeaturesInUseQueries.Profile ALL = new OrganisationFeaturesInUseQueries.Profile(
+            true, true, true, true, true, true, ZoneOffset.UTC, Set.of(OptionalBrandFeature.values()));
 
     private static SignedInUser with(Role... roles) {
         return new SignedInUser("a".repeat(32), "b".repeat(32), "A person", "A company", Set.of(roles));
@@ -72,23 +72,23 @@ class MenuTest {
 
     @Test
     void aClerkBeginsAtTheGateAndAnAuditorAtTheSearch() {
-        assertThat(Menu.start(with(Role.CLERK), OrganisationUsageQueries.Profile.PLAIN))
+        assertThat(Menu.start(with(Role.CLERK), OrganisationFeaturesInUseQueries.Profile.PLAIN))
                 .isEqualTo("/console/receive.xhtml");
-        assertThat(Menu.start(with(Role.AUDITOR), OrganisationUsageQueries.Profile.PLAIN))
+        assertThat(Menu.start(with(Role.AUDITOR), OrganisationFeaturesInUseQueries.Profile.PLAIN))
                 .isEqualTo("/console/search.xhtml");
-        assertThat(Menu.start(with(Role.CLERK, Role.DISTRIBUTOR), OrganisationUsageQueries.Profile.PLAIN))
+        assertThat(Menu.start(with(Role.CLERK, Role.DISTRIBUTOR), OrganisationFeaturesInUseQueries.Profile.PLAIN))
                 .isEqualTo("/console/home.xhtml");
     }
 
     @Test
     void aBrandWithoutPartsSeesNoGatesBillsAndAssemblyAndAShopsClerkBeginsAtTheTill() {
-        assertThat(Menu.of(with(Role.BRAND_ADMIN), OrganisationUsageQueries.Profile.PLAIN))
+        assertThat(Menu.of(with(Role.BRAND_ADMIN), OrganisationFeaturesInUseQueries.Profile.PLAIN))
                 .flatMap(Menu.Section::pages)
                 .contains("partners", "recalls")
                 .doesNotContain("gates", "bill", "assemble", "receive", "parts", "sell");
         assertThat(Menu.of(
                         with(Role.CLERK),
-                        new OrganisationUsageQueries.Profile(
+                        new OrganisationFeaturesInUseQueries.Profile(
                                 false, false, true, false, false, false, ZoneOffset.UTC, Set.of())))
                 .flatMap(Menu.Section::pages)
                 .startsWith("sell")
@@ -98,11 +98,12 @@ class MenuTest {
     @Test
     void aNewBrandHasNineteenTabsAndFindsEachOtherPageDescribed() {
         SignedInUser admin = with(Role.BRAND_ADMIN, Role.BRAND_USER);
-        assertThat(Menu.start(admin, OrganisationUsageQueries.Profile.PLAIN)).isEqualTo("/console/start.xhtml");
-        assertThat(Menu.of(admin, OrganisationUsageQueries.Profile.PLAIN))
+        assertThat(Menu.start(admin, OrganisationFeaturesInUseQueries.Profile.PLAIN))
+                .isEqualTo("/console/start.xhtml");
+        assertThat(Menu.of(admin, OrganisationFeaturesInUseQueries.Profile.PLAIN))
                 .flatMap(Menu.Section::pages)
                 .hasSize(19);
-        assertThat(Menu.withoutTabs(admin, OrganisationUsageQueries.Profile.PLAIN))
+        assertThat(Menu.withoutTabs(admin, OrganisationFeaturesInUseQueries.Profile.PLAIN))
                 .flatMap(Menu.Section::pages)
                 .contains("lots", "parts", "tags")
                 .allMatch(page -> Texts.in(Language.ENGLISH).has("features." + page));
@@ -110,8 +111,8 @@ class MenuTest {
 
     @Test
     void aTabComesWithItsFirstUseAndWhileItsPageIsOpen() {
-        OrganisationUsageQueries.Profile withLots = new OrganisationUsageQueries.Profile(
-                false, false, false, false, false, false, ZoneOffset.UTC, Set.of(Feature.LOTS));
+        OrganisationFeaturesInUseQueries.Profile withLots = new OrganisationFeaturesInUseQueries.Profile(
+                false, false, false, false, false, false, ZoneOffset.UTC, Set.of(OptionalBrandFeature.LOTS));
         assertThat(Menu.at("tags", with(Role.BRAND_USER), withLots))
                 .flatMap(Menu.Section::pages)
                 .contains("lots", "tags")

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.governance.GovernanceProposal;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.chain.entry.AuthorisedAct;
+import com.jitrace.chain.entry.AuthorisableAct;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -15,9 +15,9 @@ class SubjectWordsTest {
     @Test
     void everySubmissionIsCalledBySomethingThatAPersonReads() {
         // a claim is carried as "ownership"
-        Stream<String> acts = Arrays.stream(AuthorisedAct.values())
-                .filter(act -> act != AuthorisedAct.CLAIM)
-                .map(AuthorisedAct::written);
+        Stream<String> acts = Arrays.stream(AuthorisableAct.values())
+                .filter(act -> act != AuthorisableAct.CLAIM)
+                .map(AuthorisableAct::written);
         Stream<String> proposals = Arrays.stream(GovernanceProposal.Kind.values())
                 .map(kind -> kind.name().toLowerCase(Locale.ROOT));
         Stream<String> others = Stream.of("product", "issue", "revoke", "recall", "lift", "evidence", "ownership");

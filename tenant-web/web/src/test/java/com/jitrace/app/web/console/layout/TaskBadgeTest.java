@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.AlertQueries;
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportDescription;
 import com.jitrace.app.consumer.report.ProblemReportHandlingService;
+import com.jitrace.app.consumer.report.ProblemReportKind;
 import com.jitrace.app.consumer.report.ProblemReportService;
-import com.jitrace.app.consumer.report.ReportDescription;
-import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportedVerdict;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -43,7 +43,7 @@ class TaskBadgeTest {
                 .the(ProblemReportService.class)
                 .report(
                         new ProblemReport.Subject("", wine.code(1), "OPEN"),
-                        new ReportDescription(ReportKind.OTHER, "It leaks", "Kiosk", "", ""),
+                        new ProblemReportDescription(ProblemReportKind.OTHER, "It leaks", "Kiosk", "", ""),
                         List.of(),
                         new ReportedVerdict("en", "{}", new byte[0]));
         assertThat(count(Role.BRAND_USER)).isOne();

@@ -56,7 +56,7 @@ public final class TestListExport {
         application.the(ConsolePageContext.class).assume(language);
         try {
             Element page = Jsoup.parse(Files.readString(PAGES.resolve(facelet)), "", Parser.xmlParser());
-            ListReader reader = FaceletListReader.reader(
+            ListReader reader = FaceletListDefinitionReader.reader(
                     page.select("j|list#" + id).getFirst(),
                     new BeanNameELResolver(new NamedBeans(application.the(BeanManager.class))),
                     application.the(ConsolePageContext.class));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.detection.ShipmentAlertListener;
-import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -107,7 +107,7 @@ class AlertsIT {
         check(bottles, 1, "CN-BJ");
         check(bottles, 2, SICHUAN);
         check(bottles, 2, "CN-SH");
-        PageVisit atHome = phone();
+        CheckVisitorData atHome = phone();
         check(bottles, 3, SICHUAN, atHome);
         pass(Duration.ofDays(1));
         check(bottles, 3, SICHUAN, atHome);
@@ -193,7 +193,7 @@ class AlertsIT {
                         bottles,
                         0,
                         PROVINCES.get(i % PROVINCES.size()),
-                        new PageVisit("192.0.2." + i % 250, "Mozilla/5.0 (browser " + i + ")", true)));
+                        new CheckVisitorData("192.0.2." + i % 250, "Mozilla/5.0 (browser " + i + ")", true)));
 
         assertThat(alerts()).isEmpty();
         assertThat(bottles.state(0)).isEqualTo("OPEN");
@@ -270,8 +270,8 @@ class AlertsIT {
         return bottles;
     }
 
-    private static PageVisit phone() {
-        return new PageVisit(
+    private static CheckVisitorData phone() {
+        return new CheckVisitorData(
                 "2001:db8:" + Integer.toHexString(SUBNETS.incrementAndGet()) + "::1", "Mozilla/5.0 (phone)", true);
     }
 
@@ -279,7 +279,7 @@ class AlertsIT {
         check(batch, index, region, phone());
     }
 
-    private static void check(Batch batch, int index, String region, PageVisit visit) {
+    private static void check(Batch batch, int index, String region, CheckVisitorData visit) {
         APPLICATION
                 .the(VerdictService.class)
                 .check(Optional.empty(), batch.code(index), CheckLocation.named(region), visit);

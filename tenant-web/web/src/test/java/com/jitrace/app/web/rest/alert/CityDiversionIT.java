@@ -3,9 +3,9 @@ package com.jitrace.app.web.rest.alert;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.flow.ChannelExportService;
-import com.jitrace.app.channel.flow.ChannelFilter;
+import com.jitrace.app.channel.flow.ChannelMapFilter;
 import com.jitrace.app.channel.flow.ChannelTableKind;
-import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.scananalysis.SourceNetwork;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.CheckLocation;
@@ -15,7 +15,7 @@ import com.jitrace.app.insight.monthly.MonthlyReportService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.key.DerivedKeys;
 import com.jitrace.app.organisation.key.Keyring;
-import com.jitrace.app.organisation.notification.Notifications;
+import com.jitrace.app.organisation.notification.UserNotificationReader;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.testing.TestApplication;
@@ -81,7 +81,7 @@ class CityDiversionIT {
                 .containsOnly("[CN-GD] [CN-4403]");
         assertThat(BRAND.organisation.as(
                         Role.BRAND_USER,
-                        () -> APPLICATION.the(Notifications.class).unseenBefore(Long.MAX_VALUE)))
+                        () -> APPLICATION.the(UserNotificationReader.class).unseenBefore(Long.MAX_VALUE)))
                 .anyMatch(notice -> notice.sentence(CHINESE).endsWith(" · 广东省汕头市 → 广东省深圳市）"));
         assertThat(text(BRAND.user
                         .get(path + "/evidence?lang=zh-CN")
@@ -309,7 +309,7 @@ class CityDiversionIT {
 
     /** As on the page: first without a place, then with it. */
     private static void check(Batch batch, int item, CheckLocation location, String address) {
-        PageVisit phone = new PageVisit(address, "Mozilla/5.0 (phone)", true);
+        CheckVisitorData phone = new CheckVisitorData(address, "Mozilla/5.0 (phone)", true);
         Stream.of(CheckLocation.NONE, location)
                 .forEach(place ->
                         APPLICATION.the(VerdictService.class).check(Optional.empty(), batch.code(item), place, phone));
@@ -333,7 +333,7 @@ class CityDiversionIT {
     }
 
     private String csv(ChannelTableKind table) {
-        ChannelFilter filter = new ChannelFilter(ChannelFilter.USUAL_DAYS, product, "", "");
+        ChannelMapFilter filter = new ChannelMapFilter(ChannelMapFilter.USUAL_DAYS, product, "", "");
         return BRAND.organisation.as(
                 Role.BRAND_USER,
                 () -> APPLICATION.the(ChannelExportService.class).csv(table, filter, Language.CHINESE));

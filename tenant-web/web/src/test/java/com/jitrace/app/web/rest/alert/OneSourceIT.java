@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.casework.CaseworkService;
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportDescription;
+import com.jitrace.app.consumer.report.ProblemReportKind;
 import com.jitrace.app.consumer.report.ProblemReportService;
-import com.jitrace.app.consumer.report.ReportDescription;
-import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportedVerdict;
-import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.geo.CheckLocation;
@@ -158,7 +158,7 @@ class OneSourceIT {
 
     @Test
     void takingTheCaseOfAFaultyProductChangesNoPage() {
-        report(0, home + "0:0:0:0:1", ReportKind.FAULTY);
+        report(0, home + "0:0:0:0:1", ProblemReportKind.FAULTY);
 
         take(only());
 
@@ -219,20 +219,20 @@ class OneSourceIT {
                         Optional.empty(),
                         tins.code(item),
                         CheckLocation.named(region),
-                        new PageVisit(address, "Mozilla/5.0 (" + address + ")", true));
+                        new CheckVisitorData(address, "Mozilla/5.0 (" + address + ")", true));
     }
 
     private ProblemReportService.Outcome report(int item, String address) {
-        return report(item, address, ReportKind.COPIED);
+        return report(item, address, ProblemReportKind.COPIED);
     }
 
-    private ProblemReportService.Outcome report(int item, String address, ReportKind kind) {
+    private ProblemReportService.Outcome report(int item, String address, ProblemReportKind kind) {
         try (RequestOrigin.Visit visit = new RequestOrigin(address).enter()) {
             return APPLICATION
                     .the(ProblemReportService.class)
                     .report(
                             new ProblemReport.Subject("", tins.code(item), "MATCH"),
-                            new ReportDescription(kind, "Seen twice", "", "", ""),
+                            new ProblemReportDescription(kind, "Seen twice", "", "", ""),
                             List.of(),
                             new ReportedVerdict("en", "{}", new byte[0]));
         }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.alert;
 
-import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.geo.CheckLocation;
@@ -21,7 +21,7 @@ final class Shoppers {
     /** Scans items first…last without typing a place. */
     static void scan(Batch batch, int first, int last, String guessed) {
         for (int index = first; index <= last; index++) {
-            PageVisit phone = new PageVisit(
+            CheckVisitorData phone = new CheckVisitorData(
                     "2001:db8:" + Integer.toHexString(0xf000 + SUBNETS.incrementAndGet()) + "::1",
                     "Mozilla/5.0 (phone)",
                     true);

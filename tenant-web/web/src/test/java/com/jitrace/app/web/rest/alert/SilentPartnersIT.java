@@ -8,9 +8,9 @@ import com.jitrace.app.channel.casework.CaseDecisionService;
 import com.jitrace.app.channel.casework.CaseStepResult;
 import com.jitrace.app.channel.detection.ShipmentAlertListener;
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportDescription;
+import com.jitrace.app.consumer.report.ProblemReportKind;
 import com.jitrace.app.consumer.report.ProblemReportService;
-import com.jitrace.app.consumer.report.ReportDescription;
-import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportedVerdict;
 import com.jitrace.app.consumer.verification.AuthorisedShopQueries;
 import com.jitrace.app.consumer.verification.VerdictWording;
@@ -258,7 +258,7 @@ class SilentPartnersIT {
                 new ProblemReport.Subject("", jars.gtin().substring(1), ""))) {
             ProblemReportService.Outcome outcome = problemReportService.report(
                     subject,
-                    new ReportDescription(ReportKind.CODE_MISSING, "Scratched off", "", "PL", ""),
+                    new ProblemReportDescription(ProblemReportKind.CODE_MISSING, "Scratched off", "", "PL", ""),
                     List.of(),
                     answered);
             assertThat(problemReportService.find(subject, ((ProblemReportService.Reported) outcome).token()))

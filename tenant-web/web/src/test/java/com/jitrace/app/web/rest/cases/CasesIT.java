@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.cases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.detection.ShipmentAlertListener;
-import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.organisation.account.Role;
@@ -240,7 +240,7 @@ class CasesIT {
     }
 
     private static void check(Batch batch, int index, String region) {
-        PageVisit phone = new PageVisit(
+        CheckVisitorData phone = new CheckVisitorData(
                 "2001:db9:" + Integer.toHexString(NUMBERS.incrementAndGet()) + "::1", "Mozilla/5.0 (phone)", true);
         APPLICATION
                 .the(VerdictService.class)

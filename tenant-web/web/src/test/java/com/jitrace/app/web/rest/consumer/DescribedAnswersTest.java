@@ -14,7 +14,7 @@ import com.jitrace.app.consumer.verification.SampleVerdicts;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictJson;
 import com.jitrace.app.consumer.verification.VerdictState;
-import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.extension.BrandOwnRulePack;
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.catalogue.Gtin;
@@ -23,11 +23,11 @@ import com.jitrace.app.goods.catalogue.ProductMediaLink;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.LotDates;
-import com.jitrace.app.goods.lot.MaterialUnit;
+import com.jitrace.app.goods.lot.MaterialMeasureUnit;
 import com.jitrace.app.goods.media.kind.MediaKind;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.assembly.PublicPartView;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
 import com.jitrace.spi.Finding;
@@ -109,7 +109,7 @@ class DescribedAnswersTest {
                 new PublicPartView.BuiltIn(NOW, NOW),
                 PublicPartView.Maker.BRAND,
                 PublicPartView.Condition.IN_ORDER,
-                MaterialUnit.GRAM,
+                MaterialMeasureUnit.GRAM,
                 true,
                 true);
         Optional<LocalDate> day = Optional.of(LocalDate.EPOCH);
@@ -145,15 +145,15 @@ class DescribedAnswersTest {
     }
 
     private static Verdict.Step step(long leaf, String act) {
-        ItemEvent event = new ItemEvent(new ItemEvent.Id(leaf, 0), ITEM.ref(), 0, 0, act, "party", "")
+        ItemJourneyStep event = new ItemJourneyStep(new ItemJourneyStep.Id(leaf, 0), ITEM.ref(), 0, 0, act, "party", "")
                 .of("batch:" + leaf, "", "")
                 .naming("key")
-                .at(new ItemEvent.Circumstances(NOW, "DE", "DE-HH", ""), leaf, NOW);
+                .at(new ItemJourneyStep.Circumstances(NOW, "DE", "DE-HH", ""), leaf, NOW);
         return new Verdict.Step(event, "Hamburg", true, LocalDate.EPOCH);
     }
 
     private static PublishedItemFact picture() {
-        OwnRules rules = new OwnRules(
+        BrandOwnRulePack rules = new BrandOwnRulePack(
                 1, 1, PackFile.EMPTY.withFiles(List.of(new FileKind("picture", LocalizedText.of("Tin"), false))));
         String hash = "a".repeat(64);
         PublishedItemFact.File file =

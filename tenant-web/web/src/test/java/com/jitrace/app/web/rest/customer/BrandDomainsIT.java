@@ -7,7 +7,7 @@ import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.governance.branddomain.ServedDomainCache;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.ControlDatabaseSnapshot;
+import com.jitrace.app.organisation.tenancy.CachedControlDatabaseValue;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
@@ -191,7 +191,7 @@ class BrandDomainsIT {
         });
         assertThat(HostReply.get(NAME, path(OWN)).status()).isEqualTo(200);
 
-        APPLICATION.clock().move(ControlDatabaseSnapshot.AGE_MAX);
+        APPLICATION.clock().move(CachedControlDatabaseValue.AGE_MAX);
 
         assertThat(HostReply.get(NAME, path(OWN)).status()).isEqualTo(421);
     }

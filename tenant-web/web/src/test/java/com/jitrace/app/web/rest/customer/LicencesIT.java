@@ -2,15 +2,15 @@ package com.jitrace.app.web.rest.customer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.governance.customer.CustomerAccountService;
 import com.jitrace.app.governance.customer.ExpiringLicenceFinder;
-import com.jitrace.app.governance.customer.OpenLicenceRequest;
+import com.jitrace.app.governance.customer.PendingLicenceRequest;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.suspension.Suspension;
-import com.jitrace.app.organisation.tenancy.OrganisationActivity;
+import com.jitrace.app.organisation.suspension.BrandSuspension;
+import com.jitrace.app.organisation.tenancy.UnfinishedWorkTracker;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.web.testing.ApiClient;
@@ -37,7 +37,7 @@ class LicencesIT {
     }
 
     private static List<String> toldAfterUpkeep(TestBrand brand) {
-        APPLICATION.clock().move(OrganisationActivity.LOOK_EACH);
+        APPLICATION.clock().move(UnfinishedWorkTracker.LOOK_EACH);
         APPLICATION.upkeep();
         return Messages.notifications(brand.admin, "licence.");
     }
@@ -69,7 +69,7 @@ class LicencesIT {
         assertThat(Messages.notifications(OPERATOR, "licence."))
                 .containsExactly("licence.requested " + brand.organisation.name());
         assertThat(OPERATORS.as(Role.OPERATOR, APPLICATION.the(CustomerAccountService.class)::requests))
-                .map(OpenLicenceRequest::brandName)
+                .map(PendingLicenceRequest::brandName)
                 .contains(brand.organisation.name());
 
         OPERATOR.post(customer(brand) + "/proposals", Body.EMPTY).expect(202);
@@ -138,7 +138,7 @@ class LicencesIT {
                         Optional.empty(),
                         batch.code(9),
                         CheckLocation.NONE,
-                        new PageVisit("127.0.0.1", "Mozilla/5.0", true));
+                        new CheckVisitorData("127.0.0.1", "Mozilla/5.0", true));
         APPLICATION.deliverEvents();
         YearMonth month = YearMonth.now(APPLICATION.clock());
 
@@ -212,13 +212,13 @@ class LicencesIT {
                         Body.of("name", "late.example"))
                 .forEach((path, body) -> assertThat(brand.admin.post(path, body).faults())
                         .as(path)
-                        .containsExactly(Suspension.REFUSAL));
+                        .containsExactly(BrandSuspension.REFUSAL));
         assertThat(brand.admin
                         .post(
                                 "partners/invitations",
                                 Body.of("organisation", shop.organisation.id().value()))
                         .faults())
-                .containsExactly(Suspension.REFUSAL);
+                .containsExactly(BrandSuspension.REFUSAL);
         assertThat(Messages.notifications(brand.admin, "customer.")).containsExactly("customer.suspended Invoice 17");
         brand.admin.record("products", Body.of("gtin", released.gtin()).and("name", "Bottle, with sulphites"));
         shop.holds(released.all());

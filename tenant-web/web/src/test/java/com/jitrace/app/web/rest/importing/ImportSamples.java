@@ -11,7 +11,7 @@ import com.jitrace.app.goods.lot.LotImporter;
 import com.jitrace.app.goods.media.UploadedZip;
 import com.jitrace.app.goods.packing.PackingLineImporter;
 import com.jitrace.app.goods.printing.CodeOrderImporter;
-import com.jitrace.app.goods.printing.WasteImporter;
+import com.jitrace.app.goods.printing.WastedLabelImporter;
 import com.jitrace.app.governance.tier.PartnerImporter;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportOptions;
@@ -100,7 +100,7 @@ final class ImportSamples {
                                 "lot,expires,region",
                                 "L100,2038-07-31,DE-HH");
                     case PackingLineImporter.KIND -> ofItems(issued(), NONE, "case,lot", "395060000000000016,L100");
-                    case WasteImporter.KIND -> waste(issued());
+                    case WastedLabelImporter.KIND -> waste(issued());
                     case PassportImporter.KIND -> passports();
                     case PartRecordImporter.KIND -> records(BRAND.newPartner("Turner"));
                     case SupplierSheetImporter.KIND -> sheet(TestFoundry.listed(BRAND, true, "PIECE"));
@@ -151,7 +151,11 @@ final class ImportSamples {
                 .get("print-orders/" + order.getString("id") + "/archive")
                 .expect(200);
         return ImportSample.of(
-                        BRAND, WasteImporter.options(order.getString("id"), "2"), "code", batch.code(2), batch.code(3))
+                        BRAND,
+                        WastedLabelImporter.options(order.getString("id"), "2"),
+                        "code",
+                        batch.code(2),
+                        batch.code(3))
                 .from(press, Role.DISTRIBUTOR);
     }
 

@@ -2,9 +2,9 @@ package com.jitrace.app.web.rest.industry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.extension.PackRunner;
+import com.jitrace.app.extension.IndustryPackRunner;
 import com.jitrace.app.goods.context.ProductLabelTextReader;
-import com.jitrace.app.insight.industry.StepReviewTask;
+import com.jitrace.app.insight.industry.PackFindingCollectionTask;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -67,7 +67,7 @@ class PackRulesIT {
     }
 
     private List<String> findings() {
-        APPLICATION.the(StepReviewTask.class).run(BRAND.organisation.id());
+        APPLICATION.the(PackFindingCollectionTask.class).run(BRAND.organisation.id());
         return ADMIN.list("packs/findings").stream()
                 .filter(row -> row.getString("goods").startsWith(bikes.ref()))
                 .map(row -> row.getJsonObject("finding").getString("code") + " " + row.getInt("items"))
@@ -232,7 +232,7 @@ class PackRulesIT {
                 .map(one -> one.getString("code"))
                 .containsExactly("packs.not-checked");
         assertThat(page(0, "en")).contains("data-state=\"OPEN\"", "not available at the moment");
-        assertThat(APPLICATION.the(PackRunner.class).faults())
+        assertThat(APPLICATION.the(IndustryPackRunner.class).faults())
                 .map(fault -> fault.pack() + " " + fault.method())
                 .contains("bike checkStep", "bike verdictReasons", "bike consumerSections");
 

@@ -3,9 +3,9 @@ package com.jitrace.app.web.rest.insight;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.flow.ChannelExportService;
-import com.jitrace.app.channel.flow.ChannelFilter;
+import com.jitrace.app.channel.flow.ChannelMapFilter;
 import com.jitrace.app.channel.flow.ChannelTableKind;
-import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.CheckLocation;
@@ -74,7 +74,7 @@ class ChannelsIT {
         check(SPRING, 4, "", phone());
         check(SPRING, 9, GUANGDONG, phone());
         // the place that a consumer adds replaces the guess
-        PageVisit atHome = phone().withGuess(BEIJING);
+        CheckVisitorData atHome = phone().withGuess(BEIJING);
         check(SPRING, 5, "", atHome);
         check(SPRING, 5, SICHUAN, atHome);
         APPLICATION.deliverEvents();
@@ -166,7 +166,7 @@ class ChannelsIT {
 
     @Test
     void aGuessNeverChangesAnAnswer() {
-        PageVisit notCounted = new PageVisit(NETWORK + ":1", "", false);
+        CheckVisitorData notCounted = new CheckVisitorData(NETWORK + ":1", "", false);
         Verdict guessed = check(SPRING, 3, "", notCounted.withGuess(GUANGDONG));
         Verdict neverChecked = check(SPRING, 6, "", notCounted);
         assertThat(guessed.state()).isEqualTo(neverChecked.state());
@@ -201,12 +201,12 @@ class ChannelsIT {
                                 .toList());
     }
 
-    private static PageVisit phone() {
-        return new PageVisit(
+    private static CheckVisitorData phone() {
+        return new CheckVisitorData(
                 NETWORK + Integer.toHexString(SUBNETS.incrementAndGet()) + "::1", "Mozilla/5.0 (phone)", true);
     }
 
-    private static Verdict check(Batch batch, int index, String region, PageVisit visit) {
+    private static Verdict check(Batch batch, int index, String region, CheckVisitorData visit) {
         return APPLICATION
                 .the(VerdictService.class)
                 .check(Optional.empty(), batch.code(index), CheckLocation.named(region), visit);
@@ -226,7 +226,7 @@ class ChannelsIT {
     }
 
     private static List<String> csv(ChannelTableKind table, Language language) {
-        ChannelFilter all = new ChannelFilter(ChannelFilter.USUAL_DAYS, "", "", "");
+        ChannelMapFilter all = new ChannelMapFilter(ChannelMapFilter.USUAL_DAYS, "", "", "");
         return BRAND.organisation
                 .as(
                         Role.BRAND_USER,

@@ -3,9 +3,9 @@ package com.jitrace.app.web.rest.isolation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportDescription;
+import com.jitrace.app.consumer.report.ProblemReportKind;
 import com.jitrace.app.consumer.report.ProblemReportService;
-import com.jitrace.app.consumer.report.ReportDescription;
-import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportedVerdict;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestTroubles;
@@ -90,7 +90,7 @@ final class OwnedIds {
                 .the(ProblemReportService.class)
                 .report(
                         new ProblemReport.Subject("", batch.code(1), "OPEN"),
-                        new ReportDescription(ReportKind.OTHER, name, name, "", ""),
+                        new ProblemReportDescription(ProblemReportKind.OTHER, name, name, "", ""),
                         List.of(),
                         new ReportedVerdict("en", "{}", new byte[0]));
         takeFirst(Kind.REPORT, "reports");

@@ -38,9 +38,9 @@ class TierLivesIT {
     private static final int STEPS = 30;
     private static final int ITEMS = 3;
     private static final Set<String> CRASHING = Set.of(
-            "SupplyWorker.takeTurn",
-            "SupplyWarningListener.handle",
-            "SupplyReturnListener.handle",
+            "InterBrandSupplyWorker.takeTurn",
+            "SuppliedGoodsWarningListener.handle",
+            "StandInReturnListener.handle",
             "SupplierSheetListener.handle");
 
     private final List<TestBrand> brands =

@@ -8,7 +8,7 @@ import com.jitrace.app.insight.monthly.MonthlyReport;
 import com.jitrace.app.insight.monthly.MonthlyReportService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.notification.Notification;
-import com.jitrace.app.organisation.notification.Notifications;
+import com.jitrace.app.organisation.notification.UserNotificationReader;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.text.Language;
@@ -225,7 +225,9 @@ class PartnerStepsIT {
     }
 
     private static List<String> notifications(TestOrganisation organisation, Role role) {
-        return organisation.as(role, () -> APPLICATION.the(Notifications.class).unseen()).stream()
+        return organisation
+                .as(role, () -> APPLICATION.the(UserNotificationReader.class).unseen())
+                .stream()
                 .map(Notification::kind)
                 .toList();
     }

@@ -6,7 +6,7 @@ import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.exchange.route.IntegrationRouteFault;
 import com.jitrace.app.exchange.route.IntegrationRouteRepository;
 import com.jitrace.app.exchange.route.RouteDocumentResult;
-import com.jitrace.app.exchange.route.intake.DocumentIntake;
+import com.jitrace.app.exchange.route.intake.ConnectorDocumentIntake;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -271,7 +271,7 @@ class EveryDoorIT {
             return BRAND.organisation.as(
                     Role.BRAND_ADMIN,
                     () -> APPLICATION
-                            .the(DocumentIntake.class)
+                            .the(ConnectorDocumentIntake.class)
                             .take(route, document, "")
                             .outcome());
         }

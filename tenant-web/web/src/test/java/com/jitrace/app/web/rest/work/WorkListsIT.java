@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.job.JobService;
-import com.jitrace.app.organisation.notification.Notifications;
+import com.jitrace.app.organisation.notification.UserNotificationReader;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
@@ -74,14 +74,16 @@ class WorkListsIT {
         Sql one = Sql.of(
                 "INSERT INTO notice (account_id, kind, argument, link, told_at) VALUES (?, 'test', '', '/console/', 1)",
                 account);
-        run(Collections.nCopies(Notifications.ROWS_MAX + 5, one).toArray(Sql[]::new));
+        run(Collections.nCopies(UserNotificationReader.ROWS_MAX + 5, one).toArray(Sql[]::new));
         List<Long> all = ids(allPages("notices"));
-        assertThat(all).hasSizeGreaterThanOrEqualTo(Notifications.ROWS_MAX + 5).doesNotHaveDuplicates();
+        assertThat(all)
+                .hasSizeGreaterThanOrEqualTo(UserNotificationReader.ROWS_MAX + 5)
+                .doesNotHaveDuplicates();
 
         BRAND.admin
-                .post("notices/seen", Body.of("upTo", all.get(Notifications.ROWS_MAX)))
+                .post("notices/seen", Body.of("upTo", all.get(UserNotificationReader.ROWS_MAX)))
                 .expect(204);
-        assertThat(ids(allPages("notices"))).isEqualTo(all.subList(0, Notifications.ROWS_MAX));
+        assertThat(ids(allPages("notices"))).isEqualTo(all.subList(0, UserNotificationReader.ROWS_MAX));
     }
 
     private static List<JsonObject> allPages(String path) {

@@ -1,0 +1,52 @@
+package com.jitrace.launcher.backup;
+
+import com.jitrace.launcher.database.DatabaseAdminAccess;
+import com.jitrace.launcher.database.EmbeddedDatabase;
+import com.jitrace.launcher.database.ExternalDatabase;
+import com.jitrace.launcher.database.InstalledDatabaseState;
+import com.jitrace.launcher.database.RunningDatabase;
+import com.jitrace.launcher.home.DataFolder;
+import com.jitrace.launcher.settings.LauncherSettings;
+import com.jitrace.launcher.settings.LauncherSettings.DatabaseChoice.External;
+import com.jitrace.launcher.trouble.StartFailedException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.function.Consumer;
+
+/** Lets the next start treat data like a restored backup, after they were put back by other means. */
+record MarkDataRestoredCommand(LauncherSettings settings, RestoreOptions options, Consumer<String> say) {
+    void mark() throws IOException, SQLException {
+        Instant backup = moment();
+        if (Files.notExists(settings.home().resolve("chain/genesis.json"))) {
+            throw new StartFailedException(settings.home() + " has no chain: put the data back first (JITRACE_HOME)");
+        }
+        try (DataFolder folder = DataFolder.open(settings.home(), say);
+                RunningDatabase database = settings.database() instanceof External external
+                        ? ExternalDatabase.check(external, folder, say)
+                        : EmbeddedDatabase.start(folder);
+                Connection control = DatabaseAdminAccess.to(database).connect()) {
+            RestoreMarker mark = RestoreMarker.of(
+                    settings,
+                    options,
+                    backup,
+                    InstalledDatabaseState.at(database).height(),
+                    say);
+            mark.store(control);
+            mark.tell(say);
+            mark.adopted().ifPresent(blocks -> say.accept("Before the start, run: chain.jar renew " + settings.home()));
+        }
+    }
+
+    private Instant moment() {
+        try {
+            return Instant.parse(options.subject());
+        } catch (DateTimeParseException e) {
+            throw new StartFailedException(
+                    "Write the time of the copy like 2026-03-01T02:00:00Z, not " + options.subject(), e);
+        }
+    }
+}

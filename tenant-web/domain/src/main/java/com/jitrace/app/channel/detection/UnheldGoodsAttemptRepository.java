@@ -1,0 +1,46 @@
+package com.jitrace.app.channel.detection;
+
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.hibernate.Session;
+
+/** The goods that partners tried to record although they were not theirs. */
+@Dependent
+class UnheldGoodsAttemptRepository {
+    record Attempt(ItemSet.Stretch items, String place, String holder) {}
+
+    private final Session session;
+
+    @Inject
+    UnheldGoodsAttemptRepository(Session session) {
+        this.session = session;
+    }
+
+    void store(String party, String ref, int first, int last, String act, String place, String holder, long at) {
+        Sql.of(
+                        "INSERT INTO refused_attempt (party, ref, first_index, last_index, act, place, holder, attempted_at) VALUES (?)"
+                                + " ON DUPLICATE KEY UPDATE place = IF(place = '', ?, place)",
+                        List.of(party, ref, first, last, act, place, holder, at),
+                        place)
+                .execute(session);
+    }
+
+    List<Attempt> attemptsOf(String party, String ref) {
+        return Sql.of(
+                        "SELECT first_index, last_index, place, holder FROM refused_attempt WHERE party = ? AND ref = ? ORDER BY attempted_at DESC",
+                        party,
+                        ref)
+                .list(
+                        session,
+                        row -> new Attempt(
+                                new ItemSet.Stretch(
+                                        ref,
+                                        new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index"))),
+                                row.getString("place"),
+                                row.getString("holder")));
+    }
+}

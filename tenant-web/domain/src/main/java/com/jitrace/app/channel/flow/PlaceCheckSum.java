@@ -1,4 +1,0 @@
-package com.jitrace.app.channel.flow;
-
-/** The checks in a region or city; "" stands for those without a place. */
-public record PlaceCheckSum(String place, CheckCounts checks, OutOfTerritoryItems outside) {}

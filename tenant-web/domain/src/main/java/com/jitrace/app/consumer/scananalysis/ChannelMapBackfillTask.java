@@ -1,0 +1,50 @@
+package com.jitrace.app.consumer.scananalysis;
+
+import com.jitrace.app.organisation.tenancy.DatabaseUpgrader;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.upkeep.ScheduledTask;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+
+/** Makes the sums of the channel map for checks that were stored without them, by an earlier release. Until then the map counts the checks itself. */
+@ApplicationScoped
+class ChannelMapBackfillTask implements ScheduledTask {
+    /** So that the other chores get their turn. */
+    private static final int PORTIONS_PER_RUN_MAX = 200;
+
+    private final Databases databases;
+    private final DatabaseUpgrader databaseUpgrader;
+    private final ChannelMapTotalQueries.Factory channelSumQueriesFactory;
+    private final ChannelMapTotalsRepository.Factory channelSumRepositoryFactory;
+
+    @Inject
+    ChannelMapBackfillTask(
+            Databases databases,
+            DatabaseUpgrader databaseUpgrader,
+            ChannelMapTotalQueries.Factory channelSumQueriesFactory,
+            ChannelMapTotalsRepository.Factory channelSumRepositoryFactory) {
+        this.databases = databases;
+        this.databaseUpgrader = databaseUpgrader;
+        this.channelSumQueriesFactory = channelSumQueriesFactory;
+        this.channelSumRepositoryFactory = channelSumRepositoryFactory;
+    }
+
+    @Override
+    public Schedule schedule(OrganisationId organisation) {
+        return channelSumQueriesFactory.untilComplete();
+    }
+
+    @Override
+    public void run(OrganisationId organisation) {
+        if (databaseUpgrader.isOlderNodeRunning()) {
+            return;
+        }
+        for (int portion = 0; portion < PORTIONS_PER_RUN_MAX; portion++) {
+            if (Thread.currentThread().isInterrupted()
+                    || databases.inTransaction(organisation, channelSumRepositoryFactory::addPortion)) {
+                return;
+            }
+        }
+    }
+}

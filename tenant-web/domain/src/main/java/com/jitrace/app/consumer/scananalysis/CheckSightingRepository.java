@@ -1,0 +1,293 @@
+package com.jitrace.app.consumer.scananalysis;
+
+import com.jitrace.app.goods.mark.GoodsMarkRepository;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** Some of the places at which a brand's items were checked, in the caller's transaction on its database. */
+public record CheckSightingRepository(
+        ChannelMapTotalsRepository.Factory channelSumRepositoryFactory, Session session, Sql condition) {
+    /**
+     * Counts the voices among rows of {@code item_sighting}: their items, but at most one for each {@link SourceNetwork}. Second sources count too, so that
+     * a network that checks each item first does not silence the others.
+     */
+    public static final String VOICES = """
+            LEAST(COUNT(DISTINCT ref, item_index), GREATEST(COUNT(DISTINCT NULLIF(second_source_hash, 0)),
+              COUNT(DISTINCT NULLIF(source_hash, 0)) + COUNT(DISTINCT ref, IF(source_hash = 0, item_index, NULL))))""";
+
+    /** Whether such rows, at least one, all come from one source. */
+    public static final String OF_ONE_SOURCE =
+            "(MIN(source_hash) > 0 AND MIN(source_hash) = MAX(source_hash) AND MAX(second_source_hash) = 0)";
+
+    /** The finest that is known of a row's place. */
+    public static final String AREA = "IF(division = '', place, division)";
+
+    /** The same of the place where its item belongs. */
+    public static final String ORIGIN_AREA = "IF(origin_division = '', origin, origin_division)";
+
+    static final String LOT = "product_id, lot, IF(lot = '', ref, '')";
+
+    private static final String SHARES = """
+            COUNT(DISTINCT ref, IF(NOT guessed AND concern IN ('NONE', 'OUTSIDE'), item_index, NULL)) AS named,
+            COUNT(DISTINCT ref, IF(NOT guessed AND concern = 'OUTSIDE', item_index, NULL)) AS named_outside,
+            COUNT(DISTINCT ref, IF(NOT guessed AND concern = 'OUTSIDE' AND abroad, item_index, NULL)) AS named_abroad,
+            COUNT(DISTINCT ref, IF(guessed AND concern IN ('NONE', 'OUTSIDE'), item_index, NULL)) AS guessed_count,
+            COUNT(DISTINCT ref, IF(guessed AND concern = 'OUTSIDE', item_index, NULL)) AS guessed_outside,
+            COUNT(DISTINCT ref, IF(guessed AND concern = 'OUTSIDE' AND abroad, item_index, NULL)) AS guessed_abroad""";
+    private static final String ITEMS = "COUNT(DISTINCT ref, item_index)";
+
+    /**
+     * @param times pairs of item and place
+     * @param holder the party that had all of them, or ""
+     * @param productId the product of all of them, or ""
+     */
+    public record Sum(int items, int times, int lots, String holder, String productId) {}
+
+    /** Goods without a lot are grouped by their batch, so either {@code lot} or {@code ref} is "". */
+    public record PartnerLot(String holder, String productId, String lot, String ref) {
+        public static PartnerLot of(SuspiciousCheckEvent sighted) {
+            return new PartnerLot(
+                    sighted.holder(),
+                    sighted.product(),
+                    sighted.lot(),
+                    sighted.lot().isEmpty() ? sighted.batch() : "");
+        }
+
+        public Sql condition() {
+            return Sql.of("holder = ? AND product_id = ? AND lot = ?", holder, productId, lot)
+                    .andIf(lot.isEmpty(), "ref = ?", ref);
+        }
+    }
+
+    /** The condition for the sightings of these rows with {@code ref, first_index, last_index}. */
+    public static Sql among(Sql items) {
+        return Sql.of(
+                "EXISTS (SELECT 1 FROM (?) r WHERE r.ref = item_sighting.ref AND item_sighting.item_index BETWEEN r.first_index AND r.last_index)",
+                items);
+    }
+
+    CheckSightingRepository and(String more, Object... values) {
+        return new CheckSightingRepository(channelSumRepositoryFactory, session, condition.andIf(true, more, values));
+    }
+
+    public CheckSightingRepository with(CheckConcern... concerns) {
+        return and("concern IN (?)", Stream.of(concerns).map(CheckConcern::name).toList());
+    }
+
+    public CheckSightingRepository abroad() {
+        return and("abroad");
+    }
+
+    /** Those whose place was guessed from the network. */
+    public CheckSightingRepository guessed() {
+        return and("guessed");
+    }
+
+    /** Those whose place the consumer named. */
+    public CheckSightingRepository named() {
+        return and("NOT guessed");
+    }
+
+    public CheckSightingRepository namedOrAbroad() {
+        return and("NOT guessed OR abroad");
+    }
+
+    /** @param areas as {@link #places} gives them */
+    public CheckSightingRepository inAreas(List<String> areas) {
+        return and(AREA + " IN (?)", areas);
+    }
+
+    public CheckSightingRepository withoutDestinations(List<String> destinations) {
+        return and("NOT (?)", DiversionDestinationQueries.in(destinations));
+    }
+
+    public CheckSightingRepository withoutLot(PartnerLot lot) {
+        return and("NOT (?)", lot.condition());
+    }
+
+    public Sum sum() {
+        return Sql.of(
+                        "SELECT " + ITEMS
+                                + " AS items, COUNT(*) AS times, COUNT(DISTINCT product_id, lot, IF(lot = '', ref, '')) AS lots,"
+                                + " IF(MIN(holder) = MAX(holder), MIN(holder), '') AS holder, IF(MIN(product_id) = MAX(product_id), MIN(product_id), '') AS product_id"
+                                + " FROM item_sighting WHERE ?",
+                        condition)
+                .list(session, Sum.class)
+                .getFirst();
+    }
+
+    public int items() {
+        return (int) Sql.of("SELECT " + ITEMS + " FROM item_sighting WHERE ?", condition)
+                .number(session);
+    }
+
+    public int voices() {
+        return (int) Sql.of("SELECT " + VOICES + " FROM item_sighting WHERE ?", condition)
+                .number(session);
+    }
+
+    public boolean areOfOneSource() {
+        return Sql.of("SELECT " + OF_ONE_SOURCE + " FROM item_sighting WHERE ?", condition)
+                        .number(session)
+                > 0;
+    }
+
+    /** Like {@link #shares}, but each source has at most one item outside the territory. */
+    public PartnerLotDiversionCounts sharesByVoices() {
+        PartnerLotDiversionCounts items = shares();
+        CheckSightingRepository named = with(CheckConcern.OUTSIDE).named();
+        CheckSightingRepository guessed = with(CheckConcern.OUTSIDE).guessed();
+        int namedOutside = named.voices();
+        int guessedOutside = guessed.voices();
+        return new PartnerLotDiversionCounts(
+                items.named() - items.namedOutside() + namedOutside,
+                namedOutside,
+                named.abroad().voices(),
+                items.guessed() - items.guessedOutside() + guessedOutside,
+                guessedOutside,
+                guessed.abroad().voices());
+    }
+
+    /** Like {@link #shareIn}, but each source has at most one item there. */
+    public CountryCheckShare shareByVoicesIn(String country) {
+        CountryCheckShare items = shareIn(country);
+        int voices = and("abroad AND ? IN ('', LEFT(place, 2))", country).voices();
+        return new CountryCheckShare(country, voices, items.checked() - items.items() + voices);
+    }
+
+    /** The items outside the lot that has the most. */
+    public long itemsOfFurtherLots() {
+        return Sql.of(
+                        "SELECT SUM(items) - MAX(items) FROM (SELECT " + ITEMS
+                                + " AS items FROM item_sighting WHERE ? GROUP BY " + LOT + ") lots",
+                        condition)
+                .number(session);
+    }
+
+    public PartnerLotDiversionCounts shares() {
+        return Sql.of("SELECT " + SHARES + " FROM item_sighting WHERE ?", condition)
+                .list(
+                        session,
+                        row -> new PartnerLotDiversionCounts(
+                                row.getInt("named"),
+                                row.getInt("named_outside"),
+                                row.getInt("named_abroad"),
+                                row.getInt("guessed_count"),
+                                row.getInt("guessed_outside"),
+                                row.getInt("guessed_abroad")))
+                .getFirst();
+    }
+
+    /** @param country ISO 3166-1, or "" for any foreign one */
+    public CountryCheckShare shareIn(String country) {
+        return Sql.of(
+                        "SELECT COUNT(DISTINCT ref, IF(abroad AND ? IN ('', LEFT(place, 2)), item_index, NULL)) AS items, "
+                                + ITEMS + " AS checked FROM item_sighting WHERE ?",
+                        country,
+                        condition)
+                .list(session, row -> new CountryCheckShare(country, row.getInt("items"), row.getInt("checked")))
+                .getFirst();
+    }
+
+    /** The foreign country with the most items, if it has more than so many. */
+    public Optional<String> topCountry(int itemsMin) {
+        return Sql.of(
+                        "SELECT LEFT(place, 2) FROM item_sighting WHERE ? AND abroad GROUP BY 1 HAVING " + ITEMS
+                                + " > ? ORDER BY " + ITEMS + " DESC, 1 LIMIT 1",
+                        condition,
+                        itemsMin)
+                .texts(session)
+                .stream()
+                .findFirst();
+    }
+
+    /** Cities where they are known, else regions and countries; the most frequent first. */
+    public List<String> places(int placesMax) {
+        return mostFrequent(AREA, placesMax);
+    }
+
+    /** The region to which most of the goods belong. */
+    public Optional<String> origin() {
+        return mostFrequent("origin", 1).stream().findFirst();
+    }
+
+    public List<PartnerLot> lots() {
+        return Sql.of(
+                        "SELECT DISTINCT holder, product_id, lot, IF(lot = '', ref, '') AS ref FROM item_sighting WHERE ?",
+                        condition)
+                .list(session, PartnerLot.class);
+    }
+
+    /** Of two rows that would be equal afterwards, one stays. */
+    public void changeTo(CheckConcern concern) {
+        change(
+                Sql.of("UPDATE IGNORE item_sighting SET concern = ? WHERE ?", concern.name(), condition),
+                Sql.of("DELETE FROM item_sighting WHERE (?) AND concern <> ?", condition, concern.name()));
+    }
+
+    public void delete() {
+        change(Sql.of("DELETE FROM item_sighting WHERE ?", condition));
+    }
+
+    private void change(Sql... statements) {
+        ChannelMapTotalsRepository sums = channelSumRepositoryFactory.create();
+        sums.willChange(condition);
+        Stream.of(statements).forEach(statement -> statement.execute(session));
+        sums.store();
+    }
+
+    static Sql rowOf(SuspiciousCheckEvent sighted) {
+        return Sql.of(
+                "ref = ? AND item_index = ? AND holder = ? AND place = ? AND guessed = ? AND concern = ?",
+                sighted.batch(),
+                sighted.item(),
+                sighted.holder(),
+                sighted.place(),
+                sighted.guessed(),
+                sighted.concern());
+    }
+
+    private List<String> mostFrequent(String column, int rowsMax) {
+        return Sql.of(
+                        "SELECT " + column + " FROM item_sighting WHERE ? AND " + column
+                                + " <> '' GROUP BY 1 ORDER BY COUNT(*) DESC, 1 LIMIT ?",
+                        condition,
+                        rowsMax)
+                .texts(session);
+    }
+
+    /** Holds what each {@link CheckSightingRepository} needs, so that its callers do not. */
+    @Dependent
+    public static class Factory {
+        private final ChannelMapTotalsRepository.Factory channelSumRepositoryFactory;
+        private final Session session;
+
+        @Inject
+        Factory(ChannelMapTotalsRepository.Factory channelSumRepositoryFactory, Session session) {
+            this.channelSumRepositoryFactory = channelSumRepositoryFactory;
+            this.session = session;
+        }
+
+        public CheckSightingRepository create(Sql condition) {
+            return new CheckSightingRepository(channelSumRepositoryFactory, session, condition);
+        }
+
+        /** Whether a second source has seen the same. */
+        boolean isConfirmed(SuspiciousCheckEvent sighted) {
+            return Sql.of("SELECT MAX(second_source_hash) FROM item_sighting WHERE ?", rowOf(sighted))
+                            .number(session)
+                    > 0;
+        }
+
+        /** The sightings of testers. */
+        public CheckSightingRepository ofTesters() {
+            return new CheckSightingRepository(
+                    channelSumRepositoryFactory, session, GoodsMarkRepository.isTester("item_sighting"));
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.custody.ChainRefusalPredictor;
+import com.jitrace.app.goods.expected.PendingGoodsState;
+import com.jitrace.app.goods.movement.step.MovementAction;
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.IdGenerator;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Checks the custody for steps that a brand records {@linkplain MovementAction#forPartner for its partners}. */
+@ApplicationScoped
+class StepForPartnerCustodyCheck {
+    private final Databases databases;
+    private final PartnerGoodsQueries queries;
+    private final ChainRulesVersion rules;
+    private final IdGenerator idGenerator;
+
+    @Inject
+    StepForPartnerCustodyCheck(
+            Databases databases, PartnerGoodsQueries queries, ChainRulesVersion rules, IdGenerator idGenerator) {
+        this.databases = databases;
+        this.queries = queries;
+        this.rules = rules;
+        this.idGenerator = idGenerator;
+    }
+
+    /** The validators let a brand order any shipment, so this is checked also while the state of the goods is not sure. */
+    void check(MovementDraft draft, List<PlannedStep> steps) {
+        Set<String> holders = steps.stream()
+                .flatMap(one -> draft.goods.states(one.items()).stream())
+                .map(part -> draft.goods.bestKnownCustody(part.value()).holder())
+                .collect(Collectors.toSet());
+        Set<String> silent = databases.readOnly(draft.self, () -> queries.silentAmong(holders));
+        for (PlannedStep one : steps) {
+            if (!one.goods.stream().allMatch(SelectionBrandShare::own)) {
+                one.refuse(new MovementRefusal("", "capture.only-own-goods"));
+            } else if (!rules.haveBrandPowers()) {
+                one.refuse(new MovementRefusal("", ChainRulesVersion.TOO_OLD));
+            } else {
+                one.moved.forEach(share -> check(draft, one, share, silent));
+                draft.mayBeOutdated |= !one.isAccepted();
+            }
+        }
+        numberNewCases(draft, steps);
+    }
+
+    private static void check(MovementDraft draft, PlannedStep one, SelectionBrandShare share, Set<String> silent) {
+        ChainRefusalPredictor check =
+                new ChainRefusalPredictor(draft.goods, share.party().id(), true);
+        String addressee = one.action() instanceof MovementAction.Ship ship ? ship.to() : "";
+        check.itemsOfPartner(share.items(), silent::contains, addressee)
+                .forEach(blocked -> one.refuse(blocked.refusal()));
+        share.unit()
+                .flatMap(unit -> check.unitOfPartner(unit, silent::contains, addressee))
+                .ifPresent(blocked -> one.refuse(StepCustodyChecker.asNamed(one, blocked.refusal())));
+    }
+
+    /** Nothing can be taken off a pallet that is in transit, so a case is packed anew, under its old number. */
+    private void numberNewCases(MovementDraft draft, List<PlannedStep> steps) {
+        List<String> cases = steps.stream()
+                .filter(PlannedStep::isAccepted)
+                .flatMap(one -> SelectionBrandShare.unitsOf(one.moved).stream())
+                .filter(unit -> !draft.goods.around(unit).isEmpty())
+                .flatMap(unit -> withInnerUnits(draft.goods, unit))
+                .filter(unit -> !draft.repacked.containsKey(unit))
+                .distinct()
+                .toList();
+        Map<String, String> numbers =
+                cases.isEmpty() ? Map.of() : databases.readOnly(draft.self, () -> queries.numbers(cases));
+        for (String unit : cases) {
+            String id = idGenerator.next();
+            draft.repacked.put(unit, id);
+            Optional.ofNullable(numbers.get(unit))
+                    .or(() -> Optional.ofNullable(draft.labels.get(unit)))
+                    .ifPresent(number -> draft.labels.put(id, number));
+        }
+    }
+
+    private static Stream<String> withInnerUnits(PendingGoodsState goods, String unit) {
+        return Stream.concat(Stream.of(unit), goods.unitsIn(unit).flatMap(inner -> withInnerUnits(goods, inner)));
+    }
+}

@@ -1,0 +1,38 @@
+package com.jitrace.app.goods.movement.step;
+
+import com.jitrace.app.table.CellFormat;
+import com.jitrace.app.text.DateTimeInput;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** When a movement may have happened. */
+public final class MovementTimeLimits {
+    private static final Duration REPORTED_SALE_AGE_MAX = Duration.ofDays(20 * 365);
+
+    /** An hour less than the validators allow, for the way to them. */
+    private static final long AGE_MILLIS_MAX = com.jitrace.chain.entry.ChainLimits.EVENT_AGE_MILLIS_MAX - 3_600_000L;
+
+    /** A spreadsheet's count of days, in a cell without a format. */
+    private static final Pattern DAYS = Pattern.compile("[0-9]{5}(\\.[0-9]{1,20})?");
+
+    private MovementTimeLimits() {}
+
+    public static boolean isRecent(long millis, long now) {
+        return millis <= now && millis >= now - AGE_MILLIS_MAX;
+    }
+
+    /** What a cell can mean, in milliseconds. Of two meanings at most one is recent, since they lie weeks apart. */
+    public static List<Long> meanings(String cell, ZoneId zone, long now) {
+        return DateTimeInput.meanings(DAYS.matcher(cell).matches() ? CellFormat.date(Double.parseDouble(cell)) : cell)
+                .stream()
+                .map(time -> time.millis(zone, now))
+                .toList();
+    }
+
+    /** The same for any step. Partners report their sales late, and a workshop sees an item years after its sale. */
+    public static boolean fits(long at, long now, boolean reportedSale) {
+        return reportedSale ? at <= now && now - at <= REPORTED_SALE_AGE_MAX.toMillis() : isRecent(at, now);
+    }
+}

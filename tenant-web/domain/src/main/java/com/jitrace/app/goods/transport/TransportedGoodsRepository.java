@@ -1,0 +1,115 @@
+package com.jitrace.app.goods.transport;
+
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.projection.EntryCertifiedEvent;
+import com.jitrace.app.sync.readmodel.StockQueries;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** The goods of a brand's transports, and the shipments that they come from, in the caller's transaction on its database. */
+@Dependent
+public class TransportedGoodsRepository {
+    record Shipped(
+            long leafIndex,
+            String entry,
+            String author,
+            String toParty,
+            long shippedAt,
+            String ref,
+            int firstIndex,
+            int lastIndex,
+            String viaUnit,
+            boolean taken) {}
+
+    record Moving(String ref, int firstIndex, int lastIndex, String addressee) {}
+
+    private final Session session;
+
+    @Inject
+    TransportedGoodsRepository(Session session) {
+        this.session = session;
+    }
+
+    /** The rows {@code ref, first_index, last_index, places, holder} of a transport's goods. */
+    public static Sql goodsOf(String id) {
+        return Sql.of(
+                "SELECT i.ref, i.first_index, i.last_index, t.received_in AS places, t.sender AS holder FROM transport t"
+                        + " JOIN transport_item i ON i.transport_id = t.id WHERE t.id = ?",
+                id);
+    }
+
+    /** The condition for transports that have any of these items or units. */
+    static Sql carrying(ItemSet items, Collection<String> units) {
+        List<Sql> ranges = Stream.concat(
+                        Stream.of(Sql.of("unit IN (?)", units)),
+                        items.stretches().stream()
+                                .map(some -> Sql.of(
+                                        "ref = ? AND first_index <= ? AND last_index >= ?",
+                                        some.ref(),
+                                        some.span().last(),
+                                        some.span().first())))
+                .toList();
+        return Sql.of("id IN (SELECT transport_id FROM transport_item WHERE ?)", Sql.joined(" OR ", ranges));
+    }
+
+    /** Locks the shipments; false if another transport has taken one of them meanwhile. */
+    boolean lockUntaken(List<ShipmentWithoutTransport> shipments) {
+        return Sql.of(
+                        "SELECT ref FROM transport_item WHERE leaf_index IN (?) FOR UPDATE",
+                        shipments.stream().map(ShipmentWithoutTransport::id).toList())
+                .texts(session)
+                .isEmpty();
+    }
+
+    void add(String id, List<ShipmentWithoutTransport> shipments) {
+        Sql.insert(
+                session,
+                "INSERT INTO transport_item (transport_id, leaf_index, ref, first_index, last_index, unit)",
+                shipments.stream()
+                        .flatMap(one -> one.goods().stream())
+                        .map(some -> List.of(
+                                id, some.leafIndex(), some.ref(), some.firstIndex(), some.lastIndex(), some.unit()))
+                        .toList(),
+                "");
+    }
+
+    List<TransportItems> items(String id) {
+        return Sql.of("SELECT * FROM transport_item WHERE transport_id = ?", id).list(session, TransportItems.class);
+    }
+
+    List<String> carryingEntries(List<StoredEvent> entries, long now) {
+        return Sql.of(
+                        """
+                        SELECT DISTINCT t.id FROM (?) e
+                        JOIN transport_item i ON i.ref = e.ref AND i.first_index <= e.last_index AND i.last_index >= e.first_index
+                        JOIN transport t ON t.id = i.transport_id WHERE t.ends_at > ? OR t.received_at = 0""",
+                        StockQueries.itemsOfEntries(entries.stream()
+                                .map(event ->
+                                        event.as(EntryCertifiedEvent.class).entry())
+                                .toList()),
+                        now)
+                .texts(session);
+    }
+
+    List<Shipped> shippedSince(long since, long lastLeaf, int rangesMax) {
+        return Sql.of(
+                        "SELECT s.*, EXISTS (SELECT 1 FROM transport_item i WHERE i.leaf_index = s.leaf_index) AS taken FROM (?) s"
+                                + " WHERE s.leaf_index <= ? ORDER BY s.leaf_index DESC LIMIT ?",
+                        StockQueries.shipmentsSince(since),
+                        lastLeaf,
+                        rangesMax)
+                .list(session, Shipped.class);
+    }
+
+    List<Moving> runsOnTheWay(List<Shipped> rows) {
+        return StockQueries.runsOnTheWay(
+                        rows.stream().map(Shipped::ref).distinct().toList())
+                .list(session, Moving.class);
+    }
+}

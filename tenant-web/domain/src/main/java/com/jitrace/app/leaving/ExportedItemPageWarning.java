@@ -1,0 +1,47 @@
+package com.jitrace.app.leaving;
+
+import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.consumer.verification.VerdictWording;
+import com.jitrace.app.json.JsonFactory;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What an item's page says against it at the time of the export. No proof covers these words, so the site shows them as the brand's. */
+final class ExportedItemPageWarning {
+    private ExportedItemPageWarning() {}
+
+    /** Empty if nothing speaks against the item. */
+    static Optional<JsonObject> of(Verdict verdict) {
+        VerdictWording english = new VerdictWording(verdict, Texts.in(Language.ENGLISH));
+        if (english.assessment() == VerdictWording.Assessment.CLEAR) {
+            return Optional.empty();
+        }
+        boolean onlyNotesWarn = english.warns() && !english.colour().equals("red");
+        JsonObjectBuilder warning = JsonFactory.object().add("colour", onlyNotesWarn ? "amber" : english.colour());
+        for (Language language : Language.CONSOLE) {
+            warning.add(language.tag(), words(new VerdictWording(verdict, Texts.in(language))));
+        }
+        return Optional.of(warning.build());
+    }
+
+    /** The site is read long after a sale, so it greets no buyer. */
+    private static JsonObjectBuilder words(VerdictWording wording) {
+        Verdict verdict = wording.verdict();
+        Stream<String> parts = verdict.inside().stream()
+                .filter(part -> !wording.warning(part).isEmpty())
+                .map(part -> part.name() + ": " + wording.warning(part));
+        // a pack's finding may quote the code, which the site's host must not learn
+        List<String> notes = Stream.concat(wording.notes().stream(), parts)
+                .map(note -> note.replace(verdict.code(), "…"))
+                .toList();
+        return JsonFactory.object()
+                .add("headline", wording.isJustSold() ? wording.recorded() : wording.headline())
+                .add("advice", wording.isJustSold() ? "" : wording.advice())
+                .add("notes", JsonFactory.array(notes));
+    }
+}

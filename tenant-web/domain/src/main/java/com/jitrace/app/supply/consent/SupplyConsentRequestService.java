@@ -1,0 +1,86 @@
+package com.jitrace.app.supply.consent;
+
+import com.jitrace.app.goods.supplied.StandInPairingRepository;
+import com.jitrace.app.organisation.event.EventPublisher;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.supply.consent.SupplyConsent.SupplyConsentState;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** Brings to a maker what others want from it or have done with its goods. It acts for no user; call it outside transactions. */
+@ApplicationScoped
+public class SupplyConsentRequestService {
+    private final Databases databases;
+    private final SupplyConsentRepository consents;
+    private final StandInPairingRepository standInPairingRepository;
+    private final SupplyNameService names;
+    private final EventPublisher eventPublisher;
+    private final Clock clock;
+
+    @Inject
+    SupplyConsentRequestService(
+            Databases databases,
+            SupplyConsentRepository consents,
+            StandInPairingRepository standInPairingRepository,
+            SupplyNameService names,
+            EventPublisher eventPublisher,
+            Clock clock) {
+        this.databases = databases;
+        this.consents = consents;
+        this.standInPairingRepository = standInPairingRepository;
+        this.names = names;
+        this.eventPublisher = eventPublisher;
+        this.clock = clock;
+    }
+
+    /**
+     * The maker's decision; the first call asks for it.
+     *
+     * @param party the sender's at the customer
+     * @param suppliedBefore whether it was supplied without a consent, as before the upgrade; asked only by the first call
+     */
+    public SupplyConsentState request(
+            OrganisationId maker, String party, String productId, BooleanSupplier suppliedBefore) {
+        String id = SupplyConsent.idOf(party, productId);
+        Optional<SupplyConsent> known = databases.readOnly(maker, () -> consents.find(id));
+        if (known.isPresent()) {
+            return known.get().getState();
+        }
+        String summary = names.of(maker, party, productId).summary();
+        boolean running = suppliedBefore.getAsBoolean();
+        return databases.inTransaction(maker, () -> {
+            // an older web node supplies without consent, also after the migration
+            boolean supplied =
+                    !standInPairingRepository.standingBatches(party, productId).isEmpty();
+            SupplyConsentState first =
+                    supplied || running ? SupplyConsentState.UNCONFIRMED : SupplyConsentState.REQUESTED;
+            consents.add(party, productId, first, supplied, clock.millis());
+            eventPublisher.publish(new SupplyConsentChangedEvent(id, id, party, first, summary));
+            return consents.lock(id).orElseThrow().getState();
+        });
+    }
+
+    /** After {@link #request}. */
+    public void noteSupply(OrganisationId maker, String party, String productId) {
+        databases.inTransaction(maker, () -> {
+            consents.lock(SupplyConsent.idOf(party, productId)).orElseThrow().markSupplied();
+            return true;
+        });
+    }
+
+    /** Repeatable. */
+    public void noteRecall(OrganisationId maker, String party, String productId, long recalledAt) {
+        request(maker, party, productId, () -> true);
+        String id = SupplyConsent.idOf(party, productId);
+        String summary = names.of(maker, party, productId).summary();
+        databases.inTransaction(maker, () -> {
+            consents.lock(id).orElseThrow().markRecalled(recalledAt);
+            eventPublisher.publish(new CustomerRecalledSuppliedItemsEvent(id, recalledAt, summary));
+            return true;
+        });
+    }
+}

@@ -1,0 +1,34 @@
+package com.jitrace.app.supply.gate;
+
+import jakarta.persistence.Embeddable;
+import jakarta.persistence.EmbeddedId;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Table;
+import java.io.Serializable;
+
+/** A part number that a gate expects. */
+@Entity
+@Table(name = "receiving_gate_part")
+public class GateExpectedPartNumber {
+    /** The gate and the product. */
+    @Embeddable
+    public record Id(String gateId, String productId) implements Serializable {}
+
+    @EmbeddedId
+    private Id id;
+
+    @SuppressWarnings("NullAway.Init")
+    protected GateExpectedPartNumber() {}
+
+    public GateExpectedPartNumber(String gate, String product) {
+        this.id = new Id(gate, product);
+    }
+
+    String gateId() {
+        return id.gateId();
+    }
+
+    String productId() {
+        return id.productId();
+    }
+}

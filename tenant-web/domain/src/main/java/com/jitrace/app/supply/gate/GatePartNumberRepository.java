@@ -1,0 +1,67 @@
+package com.jitrace.app.supply.gate;
+
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.hibernate.Session;
+
+/** The part numbers of receiving gates, in the caller's transaction. */
+@Dependent
+public class GatePartNumberRepository {
+
+    record PartAtGate(GateExpectedPartNumber part, ReceivingGate gate) {}
+
+    private final Session session;
+
+    @Inject
+    GatePartNumberRepository(Session session) {
+        this.session = session;
+    }
+
+    /** The part numbers of a gate and those of the other open gates. */
+    public GatePartNumberCoverage expectation(String gate) {
+        // with the gates, which the caller then finds in its session
+        List<GateExpectedPartNumber> all = session
+                .createQuery(
+                        "select p, g from GateExpectedPartNumber p, ReceivingGate g where g.id = p.id.gateId and g.closedAt = 0",
+                        PartAtGate.class)
+                .list()
+                .stream()
+                .map(PartAtGate::part)
+                .toList();
+        Set<String> here = new HashSet<>();
+        Set<String> others = new HashSet<>();
+        all.forEach(part -> (part.gateId().equals(gate) ? here : others).add(part.productId()));
+        return new GatePartNumberCoverage(here, others);
+    }
+
+    /** The part numbers of a gate, even if it is closed. */
+    public List<String> of(String gate) {
+        return session
+                .createQuery(
+                        "from GateExpectedPartNumber p where p.id.gateId = :gate order by p.id.productId",
+                        GateExpectedPartNumber.class)
+                .setParameter("gate", gate)
+                .list()
+                .stream()
+                .map(GateExpectedPartNumber::productId)
+                .toList();
+    }
+
+    boolean hasOpenGateFor(Collection<String> products) {
+        return session.createQuery(
+                                "select count(p) from GateExpectedPartNumber p, ReceivingGate g where g.id = p.id.gateId"
+                                        + " and g.closedAt = 0 and p.id.productId in (:products)",
+                                Long.class)
+                        .setParameterList("products", products)
+                        .getSingleResult()
+                > 0;
+    }
+
+    public void insert(GateExpectedPartNumber gatePart) {
+        session.persist(gatePart);
+    }
+}

@@ -1,0 +1,128 @@
+package com.jitrace.app.supply.hold;
+
+import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.PartQueries;
+import com.jitrace.app.sync.readmodel.PartQueries.CodedContent;
+import com.jitrace.app.sync.readmodel.PartQueries.CountedContent;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Finds the items that contain held or recalled parts, at any level, in a session on their brand's database. A bit is an item's index in its batch. */
+public final class ItemsWithBlockedPartsFinder {
+    private static final int LEVELS_MAX = 10;
+
+    /** The items with a held part, and those with a recalled one. */
+    public record Found(BitSet held, BitSet recalled) {
+        public boolean has(int index) {
+            return held.get(index) || recalled.get(index);
+        }
+
+        private void add(int index, boolean isHeld, boolean isRecalled) {
+            held.set(index, held.get(index) || isHeld);
+            recalled.set(index, recalled.get(index) || isRecalled);
+        }
+    }
+
+    private final ReadModelQueries readModelQueries;
+    private final BlockedPartFinder blocked;
+    private final PartQueries partQueries;
+
+    public ItemsWithBlockedPartsFinder(
+            PartQueries partQueries, ReadModelQueries readModelQueries, BlockedPartFinder blocked) {
+        this.partQueries = partQueries;
+
+        this.readModelQueries = readModelQueries;
+        this.blocked = blocked;
+    }
+
+    public ItemsWithBlockedPartsFinder(
+            BlockedPartFinder.Factory blockedPartsFactory, PartQueries partQueries, ReadModelQueries readModelQueries) {
+        this(partQueries, readModelQueries, blockedPartsFactory.create(readModelQueries));
+    }
+
+    public Found inside(String ref, ItemStateRun.Span items) {
+        return inside(ref, items, LEVELS_MAX);
+    }
+
+    /** Those that must stay where they are. Recalled items are left out: they cannot be sold anyway, and must be able to travel back. */
+    public BitSet among(String ref, ItemStateRun.Span items) {
+        Found inside = inside(ref, items);
+        BitSet found = inside.held();
+        found.or(inside.recalled());
+        if (!found.isEmpty()) {
+            found.andNot(own(ref, items).recalled());
+        }
+        return found;
+    }
+
+    private Found inside(String ref, ItemStateRun.Span items, int levels) {
+        Found found = new Found(new BitSet(), new BitSet());
+
+        if (levels == 0 || !partQueries.hasContents(ref)) {
+            return found;
+        }
+        for (CountedContent some : partQueries.countedContents(ref, items)) {
+            found.add(some.item(), blocked.isHeld(some.lot()), blocked.isRecalled(some.product(), some.lot()));
+        }
+        partQueries.codedContents(ref, items).stream()
+                .collect(Collectors.groupingBy(CodedContent::ref))
+                .forEach((partRef, parts) -> {
+                    for (Found bad : List.of(own(partRef, hull(parts)), inside(partRef, hull(parts), levels - 1))) {
+                        parts.forEach(some -> found.add(some.item(), any(bad.held(), some), any(bad.recalled(), some)));
+                    }
+                });
+        return found;
+    }
+
+    /** The items that are held or recalled themselves. */
+    public Found own(String ref, ItemStateRun.Span span) {
+        Found found = new Found(new BitSet(), new BitSet());
+        String product =
+                readModelQueries.batch(ref).map(CertifiedBatch::productId).orElse("");
+        if (blocked.mayConcern(product, ref)) {
+            for (ItemStateRun run : ItemStateRun.within(
+                    readModelQueries.runs(ref, span.first(), span.last()), span.first(), span.last())) {
+                blocked.held(ref, run).stream().forEach(bit -> found.held().set(run.first() + bit));
+                blocked.recalled(product, ref, run).stream()
+                        .forEach(bit -> found.recalled().set(run.first() + bit));
+            }
+        }
+        return found;
+    }
+
+    private static boolean any(BitSet bits, CodedContent parts) {
+        return !bits.get(parts.first(), parts.last() + 1).isEmpty();
+    }
+
+    private static ItemStateRun.Span hull(List<CodedContent> parts) {
+        return new ItemStateRun.Span(
+                parts.stream().mapToInt(CodedContent::first).min().orElseThrow(),
+                parts.stream().mapToInt(CodedContent::last).max().orElseThrow());
+    }
+
+    /** Holds what each {@link ItemsWithBlockedPartsFinder} needs, so that its callers do not. */
+    @Dependent
+    public static class Factory {
+        private final BlockedPartFinder.Factory blockedPartsFactory;
+        private final PartQueries partQueries;
+
+        @Inject
+        Factory(BlockedPartFinder.Factory blockedPartsFactory, PartQueries partQueries) {
+            this.blockedPartsFactory = blockedPartsFactory;
+            this.partQueries = partQueries;
+        }
+
+        public ItemsWithBlockedPartsFinder create(ReadModelQueries readModelQueries) {
+            return new ItemsWithBlockedPartsFinder(blockedPartsFactory, partQueries, readModelQueries);
+        }
+
+        public ItemsWithBlockedPartsFinder create(ReadModelQueries readModelQueries, BlockedPartFinder blocked) {
+            return new ItemsWithBlockedPartsFinder(partQueries, readModelQueries, blocked);
+        }
+    }
+}

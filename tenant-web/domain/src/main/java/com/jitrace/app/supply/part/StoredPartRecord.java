@@ -1,0 +1,145 @@
+package com.jitrace.app.supply.part;
+
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.merkle.SaltedOpening;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/** A part's record with the opening of its commitment: an own record, or a copy that came with a shipment. */
+@Entity
+@Table(name = "part_record")
+public class StoredPartRecord {
+    @Id
+    private String commitment;
+
+    private String subject;
+    private String ref;
+    private int firstIndex;
+    private int lastIndex;
+    private String productId;
+    private String authorParty;
+    private String serial;
+    private String lot;
+    private byte[] salt;
+    private String content;
+    private long outboxId;
+    private long writtenAt;
+
+    @SuppressWarnings("NullAway.Init")
+    protected StoredPartRecord() {}
+
+    public StoredPartRecord(
+            PartMeasurementRecord record,
+            PartMeasurementRecord.Committed committed,
+            String authorParty,
+            long outboxId,
+            long now) {
+        this.commitment = committed.commitment();
+        this.subject = record.subject();
+        this.ref = record.ref();
+        this.firstIndex = record.first();
+        this.lastIndex = record.last();
+        this.productId = record.product();
+        this.authorParty = authorParty;
+        this.serial = record.serial();
+        this.lot = record.lot();
+        this.salt = committed.opening().salt();
+        this.content = committed.content().toString();
+        this.outboxId = outboxId;
+        this.writtenAt = now;
+    }
+
+    /** A copy for another organisation's database, without the reference to an outbox row. */
+    public StoredPartRecord copy() {
+        StoredPartRecord copy = new StoredPartRecord();
+        copy.commitment = commitment;
+        copy.subject = subject;
+        copy.ref = ref;
+        copy.firstIndex = firstIndex;
+        copy.lastIndex = lastIndex;
+        copy.productId = productId;
+        copy.authorParty = authorParty;
+        copy.serial = serial;
+        copy.lot = lot;
+        copy.salt = salt.clone();
+        copy.content = content;
+        copy.writtenAt = writtenAt;
+        return copy;
+    }
+
+    /** 64 hex digits, as in the document field of the commission entry on the chain. */
+    public String commitment() {
+        return commitment;
+    }
+
+    /** The item's name ({@code ref/index}), or for a lot the items of one batch ({@code ref/first-last}). */
+    public String subject() {
+        return subject;
+    }
+
+    /** The five symbols that identify the items' batch. */
+    public String ref() {
+        return ref;
+    }
+
+    /** The first item's index in its batch. */
+    public int first() {
+        return firstIndex;
+    }
+
+    /** The last item's index in its batch. */
+    public int last() {
+        return lastIndex;
+    }
+
+    public String productId() {
+        return productId;
+    }
+
+    /** Present if the customer has signed it for its supplier. */
+    public Optional<PartRecordOrigin> entered() {
+        return PartRecordOrigin.of(content());
+    }
+
+    /** For a record that was stored before its entry could be sent. */
+    public void sentWith(long submission) {
+        outboxId = submission;
+    }
+
+    /** The party that wrote the record, or the supplier for which it was {@linkplain #entered entered}. */
+    public String authorParty() {
+        return authorParty;
+    }
+
+    public String serial() {
+        return serial;
+    }
+
+    /** The maker's number of the lot, or "". */
+    public String lot() {
+        return lot;
+    }
+
+    /** Row of this organisation's outbox; 0 when another organisation wrote the record. */
+    public long outboxId() {
+        return outboxId;
+    }
+
+    /** Milliseconds since 1970, UTC. */
+    public long writtenAt() {
+        return writtenAt;
+    }
+
+    /** The committed JSON, with commitments in place of sealed values. */
+    public CanonicalJson content() {
+        return CanonicalJson.parse(content.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Salt and content, with which the record can be checked against the chain. */
+    public SaltedOpening opening() {
+        return new SaltedOpening(salt, content.getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,60 @@
+package com.jitrace.app.supply.registration;
+
+import com.jitrace.app.goods.code.ScannedLabelText;
+import com.jitrace.app.organisation.importing.ImportFileCheck;
+import com.jitrace.app.supply.specification.SpecificationCharacteristic;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.text.LocalisableMessage;
+import java.util.stream.Stream;
+
+/** The codes of faults in a part's record. The last four are deviations of the part, which can be recorded on request. */
+public enum PartRecordFaultCode {
+    CELLS,
+    CODE_MISSING,
+    CODE_MISTYPED,
+    CODE_UNKNOWN,
+    CODE_TWICE,
+    OTHER_PART,
+    REGISTERED_ALREADY,
+    UNKNOWN_CHARACTERISTIC,
+    VALUE_FORM,
+    NUMBER_AMBIGUOUS,
+    SERIAL_LONG,
+    CERTIFICATE_FORM,
+    REGION,
+    MISSING,
+    WRONG_UNIT,
+    OUT_OF_TOLERANCE,
+    DIFFERS;
+
+    /** Programs know only these codes, so the faults that any import finds in values count as those of form. */
+    public static PartRecordFaultCode of(FieldFault fault) {
+        return fault.code().equals(ImportFileCheck.SENT_BEFORE)
+                ? REGISTERED_ALREADY
+                : Stream.of(values())
+                        .filter(problem -> problem.name().equals(fault.code()))
+                        .findFirst()
+                        .orElse(VALUE_FORM);
+    }
+
+    public boolean isDeviation() {
+        return this == MISSING || this == WRONG_UNIT || this == OUT_OF_TOLERANCE || this == DIFFERS;
+    }
+
+    /**
+     * @param line of a file; 0 for a single record
+     * @param field the characteristic or column, or ""
+     */
+    FieldFault fault(int line, String field, String value, String expected) {
+        String key = this == CODE_MISTYPED && ScannedLabelText.suggestsOtherKeyboard(value)
+                ? "part.keyboard"
+                : "part.fault." + name();
+        return new FieldFault(
+                line,
+                field,
+                LocalisableMessage.of(key, SpecificationCharacteristic.asDrawn(expected)),
+                name(),
+                value,
+                expected);
+    }
+}

@@ -1,0 +1,133 @@
+package com.jitrace.app.web.rest.gate;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.hold.PartHold;
+import com.jitrace.app.supply.receiving.PartHoldService;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RequestWithAlternatives;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Response;
+import java.util.Optional;
+import java.util.Set;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+
+/** Parts that must not be used until the hold is lifted. */
+@Path("holds")
+@Produces("application/json")
+@Consumes("application/json")
+@RequestScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
+public class PartHoldsResource {
+    public record HoldRequest(
+            @Schema(description = "The id of a lot") Optional<String> lot,
+
+            @Schema(description = "Without lot: a batch, with first and last")
+            Optional<String> batch,
+
+            @Schema(description = "The first item, counted from 0")
+            Optional<Integer> first,
+
+            Optional<Integer> last,
+            @Schema(description = "1 to 300 characters") String reason)
+            implements RequestWithAlternatives {
+        @Override
+        public Set<String> unused(Set<String> sent) {
+            return sent.contains("lot") ? Set.of("batch", "first", "last") : Set.of();
+        }
+
+        PartHold.Target target() {
+            return lot.map(PartHold.Target::ofLot)
+                    .orElseGet(() -> PartHold.Target.ofItems(
+                            RequestValidation.text(batch, "batch"),
+                            RequestValidation.whole(first, "first"),
+                            RequestValidation.whole(last, "last")));
+        }
+    }
+
+    public record PlacedHold(@Schema(description = "Its id") String hold) {}
+
+    public record HoldAnswer(
+            String id,
+
+            @Schema(enumeration = {PartHold.LOT, PartHold.ITEMS})
+            String scope,
+
+            @Schema(description = "The lot's id, or the batch")
+            String target,
+
+            @Schema(description = "0 for a lot") int first,
+            @Schema(description = "2147483647 for a lot") int last,
+            String reason,
+
+            @Schema(description = "The name of the person who placed it")
+            String by,
+
+            @Schema(description = "Milliseconds since 1970") long at) {
+        static HoldAnswer of(PartHold hold) {
+            PartHold.Target target = hold.target();
+            return new HoldAnswer(
+                    hold.getId(),
+                    target.scope(),
+                    target.target(),
+                    target.first(),
+                    target.last(),
+                    hold.reason(),
+                    hold.placedByName(),
+                    hold.placedAt());
+        }
+    }
+
+    @Inject
+    private PartHoldService partHoldService;
+
+    @GET
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
+    @Operation(operationId = "listHolds", summary = "List held parts")
+    @APIResponseSchema(value = HoldAnswer[].class, responseCode = "200")
+    public Response all(@BeanParam PageParameters slice) {
+        return slice.list(PartHoldService.ROWS_MAX, partHoldService::inForce, HoldAnswer::of);
+    }
+
+    @POST
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
+    @Operation(operationId = "placeHold", summary = "Hold a lot or items")
+    public PlacedHold hold(HoldRequest request) {
+        return partHoldService
+                .hold(request.target(), request.reason())
+                .map(PlacedHold::new)
+                .orElseThrow(() -> RequestValidation.refuse(
+                        "HOLD",
+                        "A hold names a lot, or items of a batch, and has a reason of 1 to "
+                                + PartHoldService.REASON_CHARACTERS_MAX + " characters."));
+    }
+
+    @POST
+    @Path("{id}/lifts")
+    @Allowed(Role.BRAND_ADMIN)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
+    @Operation(
+            operationId = "liftHold",
+            summary = "Lift a hold",
+            description = "Only for an administrator who did not place it.")
+    @APIResponse(responseCode = "204", description = "Lifted")
+    public void lift(@PathParam("id") String id) {
+        if (!partHoldService.lift(id)) {
+            throw RequestValidation.notFound();
+        }
+    }
+}

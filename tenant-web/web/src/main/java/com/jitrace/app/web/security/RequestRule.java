@@ -1,9 +1,0 @@
-package com.jitrace.app.web.security;
-
-import java.util.Optional;
-
-/** A check that can refuse a request before any further work is done for it. */
-@FunctionalInterface
-interface RequestRule {
-    Optional<HttpRefusal> refuse(RequestRuleInput asked);
-}
