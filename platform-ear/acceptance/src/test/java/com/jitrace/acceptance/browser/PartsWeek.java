@@ -184,6 +184,7 @@ final class PartsWeek {
                 .isTold("after the due day");
         assertThat(row(go(admin, "suppliers"), "PO-41").getByTestId("after-due"))
                 .isVisible();
+        assertThat(row(admin, "PO-41")).containsText("confirmed for " + inDays(5));
         supplier.click("to-promise")
                 .fill("promise-day", inDays(2))
                 .click("promise")

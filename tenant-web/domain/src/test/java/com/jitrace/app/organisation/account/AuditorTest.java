@@ -43,6 +43,9 @@ class AuditorTest {
         String name = method.substring(method.indexOf('.') + 1);
         return Set.of(
                         "newest",
+                        "differing",
+                        "orders",
+                        "strongestOpen",
                         "check",
                         "atHand",
                         "said",
