@@ -31,7 +31,7 @@ class EpcisGoodsFinder {
     private final AccessCheckedCodeResolver accessCheckedCodeResolver;
     private final UnitLabelRepository unitLabelRepository;
     private final ItemCodeAccessService itemCodeAccessService;
-    private final EpcisStepQueries epcisStepQueries;
+    private final EpcisGoodsQueries epcisGoodsQueries;
     private final UnitRepository unitRepository;
 
     @Inject
@@ -40,13 +40,13 @@ class EpcisGoodsFinder {
             AccessCheckedCodeResolver accessCheckedCodeResolver,
             UnitLabelRepository unitLabelRepository,
             ItemCodeAccessService itemCodeAccessService,
-            EpcisStepQueries epcisStepQueries,
+            EpcisGoodsQueries epcisGoodsQueries,
             UnitRepository unitRepository) {
         this.databases = databases;
         this.accessCheckedCodeResolver = accessCheckedCodeResolver;
         this.unitLabelRepository = unitLabelRepository;
         this.itemCodeAccessService = itemCodeAccessService;
-        this.epcisStepQueries = epcisStepQueries;
+        this.epcisGoodsQueries = epcisGoodsQueries;
         this.unitRepository = unitRepository;
     }
 
@@ -101,7 +101,7 @@ class EpcisGoodsFinder {
             OrganisationId self, String name, EpcisStepPlan plan, Map<String, Optional<RevealedCodes>> opened) {
         DocumentPackingTracker.Contents contents = DocumentPackingTracker.Contents.none();
         databases
-                .readOnly(self, () -> unitLabelRepository.unit(name).map(id -> epcisStepQueries.findUnit(id)))
+                .readOnly(self, () -> unitLabelRepository.unit(name).map(id -> epcisGoodsQueries.findUnit(id)))
                 .ifPresent(unit -> {
                     plan.countLoaded(unit.items().stream()
                             .mapToInt(ItemSet.Stretch::count)

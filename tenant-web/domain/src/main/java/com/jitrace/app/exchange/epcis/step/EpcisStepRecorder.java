@@ -61,7 +61,7 @@ public class EpcisStepRecorder {
     private final AssemblyService assemblyService;
     private final AccessCheckedCodeResolver accessCheckedCodeResolver;
     private final ReadModelQueries readModelQueries;
-    private final EpcisStepQueries epcisStepQueries;
+    private final EpcisGoodsQueries epcisGoodsQueries;
     private final MovementRoles movementRoles;
 
     @Inject
@@ -71,14 +71,14 @@ public class EpcisStepRecorder {
             AssemblyService assemblyService,
             AccessCheckedCodeResolver accessCheckedCodeResolver,
             ReadModelQueries readModelQueries,
-            EpcisStepQueries epcisStepQueries,
+            EpcisGoodsQueries epcisGoodsQueries,
             MovementRoles movementRoles) {
         this.readModelQueries = readModelQueries;
         this.unitOfWork = unitOfWork;
         this.movementService = movementService;
         this.assemblyService = assemblyService;
         this.accessCheckedCodeResolver = accessCheckedCodeResolver;
-        this.epcisStepQueries = epcisStepQueries;
+        this.epcisGoodsQueries = epcisGoodsQueries;
         this.movementRoles = movementRoles;
     }
 
@@ -293,11 +293,11 @@ public class EpcisStepRecorder {
         Map<Code, IssuedItem> items = items(steps);
         return unitOfWork.inTransaction(() -> {
             Map<String, BitSet> moved = new HashMap<>();
-            epcisStepQueries
+            epcisGoodsQueries
                     .itemsMovedBy(entries)
                     .forEach(some -> moved.computeIfAbsent(some.ref(), ref -> new BitSet())
                             .set(some.first(), some.last() + 1));
-            Set<String> units = Set.copyOf(epcisStepQueries.unitsMovedBy(entries));
+            Set<String> units = Set.copyOf(epcisGoodsQueries.unitsMovedBy(entries));
             return steps.stream()
                     .filter(step -> step.units().stream().anyMatch(units::contains)
                             || step.codes().stream()

@@ -11,11 +11,11 @@ import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.supply.attachment.AttachmentRequest;
 import com.jitrace.app.supply.attachment.AttachmentService;
 import com.jitrace.app.table.SaveResult;
+import com.jitrace.app.web.rest.ImportArchiveParameter;
 import com.jitrace.app.web.rest.ImportColumnParameters;
 import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
-import com.jitrace.app.web.rest.ZipUploadParameter;
 import com.jitrace.app.web.security.operation.RequestBodySizeLimit;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -182,7 +182,7 @@ public class AttachmentsResource {
     @APIResponseSchema(value = ListChangeResponse.class, responseCode = "200")
     public Response take(
             @BeanParam AttachmentSheetParameters said,
-            @BeanParam ZipUploadParameter archive,
+            @BeanParam ImportArchiveParameter archive,
             @BeanParam ImportColumnParameters columns,
             byte[] file) {
         return ListChangeResponse.of(directImportService.take(

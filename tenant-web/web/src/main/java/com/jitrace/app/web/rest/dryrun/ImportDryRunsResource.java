@@ -20,9 +20,9 @@ import com.jitrace.app.passport.writing.PassportImporter;
 import com.jitrace.app.supply.attachment.AttachmentImporter;
 import com.jitrace.app.supply.registration.SupplierSheetImporter;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.web.rest.ImportArchiveParameter;
 import com.jitrace.app.web.rest.ImportColumnParameters;
 import com.jitrace.app.web.rest.RequestValidation;
-import com.jitrace.app.web.rest.ZipUploadParameter;
 import com.jitrace.app.web.rest.attachment.AttachmentSheetParameters;
 import com.jitrace.app.web.rest.catalogue.ProductsResource;
 import com.jitrace.app.web.rest.code.SerialParameters;
@@ -195,7 +195,7 @@ public class ImportDryRunsResource {
     @Operation(operationId = "tryAttachmentFile", summary = "Try a sheet of files")
     public ImportDryRunResponse attachments(
             @BeanParam AttachmentSheetParameters said,
-            @BeanParam ZipUploadParameter archive,
+            @BeanParam ImportArchiveParameter archive,
             @BeanParam ImportColumnParameters columns,
             byte[] file) {
         return answer(columns.in(AttachmentImporter.KIND, archive.in(said.options())), file);
@@ -210,7 +210,7 @@ public class ImportDryRunsResource {
     @Operation(operationId = "trySupplierSheet", summary = "Try a supplier's sheet")
     public ImportDryRunResponse supplierSheet(
             @BeanParam SupplierSheetParameters said,
-            @BeanParam ZipUploadParameter archive,
+            @BeanParam ImportArchiveParameter archive,
             @BeanParam ImportColumnParameters columns,
             byte[] file) {
         return answer(columns.in(SupplierSheetImporter.KIND, archive.in(said.options())), file);

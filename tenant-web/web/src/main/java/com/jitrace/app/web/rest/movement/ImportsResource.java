@@ -10,11 +10,11 @@ import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.DateTimeInput;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.rest.ImportArchiveParameter;
 import com.jitrace.app.web.rest.ImportColumnParameters;
 import com.jitrace.app.web.rest.IndustryPackFindingResponse;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.rest.ZipUploadParameter;
 import com.jitrace.app.web.security.operation.RequestBodySizeLimit;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -101,7 +101,7 @@ public class ImportsResource {
                     String act,
             @Parameter(description = "The time zone of times without an offset") @QueryParam("zone") @Nullable
                     String zone,
-            @BeanParam ZipUploadParameter archive,
+            @BeanParam ImportArchiveParameter archive,
             @BeanParam ImportColumnParameters columns,
             byte[] file) {
         ZoneId known = DateTimeInput.zone(zone == null ? "" : zone)

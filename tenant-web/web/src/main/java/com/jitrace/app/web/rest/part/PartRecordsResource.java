@@ -16,12 +16,12 @@ import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.web.rest.FileReadingRemarkResponse;
+import com.jitrace.app.web.rest.ImportArchiveParameter;
 import com.jitrace.app.web.rest.ImportColumnParameters;
 import com.jitrace.app.web.rest.PlaceFields;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RequestWithAlternatives;
 import com.jitrace.app.web.rest.RestResponses;
-import com.jitrace.app.web.rest.ZipUploadParameter;
 import com.jitrace.app.web.security.operation.RequestBodySizeLimit;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -189,7 +189,7 @@ public class PartRecordsResource {
             description = "Nothing is written yet",
             content = @Content(schema = @Schema(implementation = PartImportDryRun.class)))
     public Response read(
-            @BeanParam ZipUploadParameter archive, @BeanParam ImportColumnParameters columns, byte[] file) {
+            @BeanParam ImportArchiveParameter archive, @BeanParam ImportColumnParameters columns, byte[] file) {
         try {
             String id = fileImportService.upload(
                     PartRecordImporter.KIND, file, archive.in(ImportOptions.NONE), columns.choices());

@@ -8,11 +8,11 @@ import com.jitrace.app.supply.registration.SupplierSheet;
 import com.jitrace.app.supply.registration.SupplierSheetImporter;
 import com.jitrace.app.supply.registration.SupplierSheetService;
 import com.jitrace.app.web.rest.FileDownloads;
+import com.jitrace.app.web.rest.ImportArchiveParameter;
 import com.jitrace.app.web.rest.ImportColumnParameters;
 import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
-import com.jitrace.app.web.rest.ZipUploadParameter;
 import com.jitrace.app.web.security.operation.RequestBodySizeLimit;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -105,7 +105,7 @@ public class SupplierSheetsResource {
     @APIResponseSchema(value = ListChangeResponse.class, responseCode = "200")
     public Response take(
             @BeanParam SupplierSheetParameters said,
-            @BeanParam ZipUploadParameter archive,
+            @BeanParam ImportArchiveParameter archive,
             @BeanParam ImportColumnParameters columns,
             byte[] file) {
         return ListChangeResponse.of(directImportService.take(

@@ -7,7 +7,7 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.jspecify.annotations.Nullable;
 
 /** The parameter by which a sheet gets the ZIP file whose files its cells name. */
-public class ZipUploadParameter {
+public class ImportArchiveParameter {
     @QueryParam("archive")
     @Parameter(description = "The id from POST /archives, if cells name files")
     private @Nullable String id;

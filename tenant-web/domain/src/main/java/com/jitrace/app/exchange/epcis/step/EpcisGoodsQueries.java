@@ -13,7 +13,7 @@ import org.hibernate.Session;
 
 /** Finds the units and items that events name, in the open database. */
 @Dependent
-class EpcisStepQueries {
+class EpcisGoodsQueries {
     record StoredUnit(List<ItemSet.Stretch> items, List<String> units) {}
 
     private final Session session;
@@ -21,7 +21,7 @@ class EpcisStepQueries {
     private final EntryContentQueries entryContentQueries;
 
     @Inject
-    EpcisStepQueries(Session session, UnitRepository unitRepository, EntryContentQueries entryContentQueries) {
+    EpcisGoodsQueries(Session session, UnitRepository unitRepository, EntryContentQueries entryContentQueries) {
         this.session = session;
         this.unitRepository = unitRepository;
         this.entryContentQueries = entryContentQueries;
