@@ -122,7 +122,7 @@ public final class Checker {
         } else if (Files.isDirectory(Path.of(what))) {
             folder(new FolderFiles(Path.of(what)));
         } else if (!what.toLowerCase(Locale.ROOT).endsWith(".zip")) {
-            saved(LooseJsonReader.read(FolderFiles.bytes(Path.of(what))));
+            saved(LooseJsonReader.readAnswer(FolderFiles.bytes(Path.of(what))));
         } else if (ExportVerifier.isExport(Path.of(what))) {
             try (FileSystem zip = FileSystems.newFileSystem(Path.of(what))) {
                 export(new FolderFiles(zip.getPath("/")));
@@ -145,7 +145,8 @@ public final class Checker {
             onSite(server, label.get());
             return;
         }
-        CanonicalJson answer = server.json(path + "?format=json");
+        String json = path + "?format=json";
+        CanonicalJson answer = ProofFailedException.at(json, () -> LooseJsonReader.readAnswer(server.read(json)));
         CheckpointSigners signers = CheckpointSigners.of(server).expecting(chainId);
         VerdictProofVerifier.Proved proved = VerdictProofVerifier.check(signers, answer, label.get());
         proved.asOf()

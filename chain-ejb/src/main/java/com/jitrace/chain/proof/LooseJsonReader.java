@@ -11,18 +11,26 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Reads the chain's JSON values in any order and spacing, as answers and saved files have them. A field that is there twice is refused. */
 public final class LooseJsonReader {
     private static final int DEPTH_MAX = 16;
     private static final int FIELDS_MAX = 10_000;
 
+    /** Null, and numbers with a fraction, an exponent or more digits than the chain's numbers have. */
+    private static final Pattern NO_CHAIN_VALUE =
+            Pattern.compile("null|-?(?:0|[1-9]\\d*+)(?:\\.\\d+(?:[eE][+-]?\\d+)?|[eE][+-]?\\d+)|-?[1-9]\\d{16,}");
+
     private final int depthMax;
+    private final boolean answer;
     private final String text;
     private int at;
 
-    private LooseJsonReader(String text, int depthMax) {
+    private LooseJsonReader(String text, int depthMax, boolean answer) {
         this.depthMax = depthMax;
+        this.answer = answer;
         this.text = text;
     }
 
@@ -32,7 +40,19 @@ public final class LooseJsonReader {
     }
 
     public static CanonicalJson read(byte[] bytes, int depthMax) {
-        LooseJsonReader reader = new LooseJsonReader(utf8(bytes).replaceFirst("^\\x{FEFF}", ""), depthMax);
+        return read(bytes, depthMax, false);
+    }
+
+    /**
+     * Reads a verdict, which may have a passport's fields beside its own. A value that the chain has no type for, such as a weight of 3.9, is read
+     * as an empty object, so that it cannot pass for a text or a number of the proof.
+     */
+    public static CanonicalJson readAnswer(byte[] bytes) {
+        return read(bytes, DEPTH_MAX, true);
+    }
+
+    private static CanonicalJson read(byte[] bytes, int depthMax, boolean answer) {
+        LooseJsonReader reader = new LooseJsonReader(utf8(bytes).replaceFirst("^\\x{FEFF}", ""), depthMax, answer);
         Json value = reader.value(1);
         if (reader.at != reader.text.length()) {
             throw reader.wrong("the end");
@@ -72,7 +92,7 @@ public final class LooseJsonReader {
             case '"' -> new Json.Text(string());
             case 't' -> word("true", new Json.Flag(true));
             case 'f' -> word("false", new Json.Flag(false));
-            default -> number();
+            default -> answer && skipsNoChainValue() ? CanonicalJson.EMPTY : number();
         };
         skipBlanks();
         return value;
@@ -130,6 +150,15 @@ public final class LooseJsonReader {
         }
         at += word.length();
         return value;
+    }
+
+    private boolean skipsNoChainValue() {
+        Matcher value = NO_CHAIN_VALUE.matcher(text).region(at, text.length());
+        if (!value.lookingAt()) {
+            return false;
+        }
+        at = value.end();
+        return true;
     }
 
     private Json number() {
