@@ -2,6 +2,7 @@ package com.jitrace.acceptance.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
+import com.jitrace.acceptance.ClientAddresses;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.FilePayload;
 import java.io.IOException;
@@ -43,6 +44,8 @@ record MarketWalk(BrandOffice office) {
         BrandOffice.Goods goods = office.heldBy(office.site.partner(), 1);
         try (Desk consumer = Desk.stranger(office.site, "/")) {
             Page page = consumer.page();
+            // other walks of the class use up the reports that its address may send
+            page.context().setExtraHTTPHeaders(ClientAddresses.header(ClientAddresses.next()));
             consumer.fill("code", "https://look-alike.example/c/" + goods.code(0))
                     .click("check")
                     .shown("start-foreign-link");
