@@ -76,8 +76,9 @@ record ClaimWalk(FreshBrand site, OrganisationClient maker, Desk admin, String s
                     .getByTestId("refused-piece");
             assertThat(refused).hasCount(2);
             assertThat(auditor.page().locator("#refused")).containsText("its maker measured 2.61 mm");
-            auditor.click(refused.filter(
-                    new Locator.FilterOptions().setHasText("no. " + (GateDay.TOO_THICK.getFirst() + 1))));
+            String code = seals.get(GateDay.TOO_THICK.getFirst());
+            String shortLabel = code.substring(0, 5) + "…" + code.substring(code.length() - 4);
+            auditor.click(refused.filter(new Locator.FilterOptions().setHasText(shortLabel)));
             assertThat(auditor.page().locator("main").innerText())
                     .contains("Kept at the gate when its case was opened", "out of tolerance (its case or pallet)")
                     .doesNotContain("Something was noted");
