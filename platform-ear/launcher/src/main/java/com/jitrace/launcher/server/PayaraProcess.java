@@ -45,19 +45,6 @@ public final class PayaraProcess implements AutoCloseable {
     private static final String JSON_FORMATTER = "fish.payara.enterprise.server.logging.JSONLogFormatter";
     private static final int METASPACE_MEGABYTES_MAX = 400;
 
-    /**
-     * With the JVM's defaults, its optimising compiler takes more processor time than the start itself, mostly for code that runs only then. These
-     * are eight times its thresholds, and it inlines less, which makes each compilation cheaper.
-     */
-    private static final List<String> COMPILER_OPTIONS = List.of(
-            "-XX:Tier4InvocationThreshold=40000",
-            "-XX:Tier4MinInvocationThreshold=4800",
-            "-XX:Tier4CompileThreshold=120000",
-            "-XX:Tier4BackEdgeThreshold=320000",
-            "-XX:MaxInlineLevel=9",
-            "-XX:FreqInlineSize=120",
-            "-XX:InlineSmallCode=1000");
-
     private final DataFolder folder;
     private final Path application;
     private final Path bootJar;
@@ -182,7 +169,6 @@ public final class PayaraProcess implements AutoCloseable {
             options.add("-XX:MaxTenuringThreshold=2");
             // G1's adaptive threshold falls to the size of the live objects, and it then marks all the time.
             options.addAll(List.of("-XX:-G1UseAdaptiveIHOP", "-XX:InitiatingHeapOccupancyPercent=65"));
-            options.addAll(COMPILER_OPTIONS);
             options.addAll(order.application().jvmOptions());
             options.addAll(List.of(
                     // in a heap that is hardly larger than its live objects, the collector marks without a pause
