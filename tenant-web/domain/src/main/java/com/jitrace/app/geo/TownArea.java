@@ -13,10 +13,11 @@ import java.util.stream.Stream;
 /**
  * A town outside mainland China, like {@code FR-ARA.lyon}, or the part of its country within a radius of it, like {@code FR-ARA.lyon+50}.
  *
+ * @param townCode the code without a radius
  * @param kilometres the radius, or 0
  * @param regions the ISO 3166 areas that it touches
  */
-record TownArea(Cities.Located town, int kilometres, List<String> regions) {
+record TownArea(Cities.Located town, String townCode, int kilometres, List<String> regions) {
 
     static final int RADIUS_KILOMETRES_MAX = 500;
 
@@ -46,12 +47,12 @@ record TownArea(Cities.Located town, int kilometres, List<String> regions) {
             return Optional.empty();
         }
         int kilometres = parts.group(3) == null ? 0 : Integer.parseInt(parts.group(3));
-        Optional<String> townCode = Optional.of(parts.group(1) + "." + parts.group(2));
+        String townCode = parts.group(1) + "." + parts.group(2);
         return Cities.located(parts.group(2))
                 .filter(town -> kilometres <= RADIUS_KILOMETRES_MAX
-                        && codeOf(town.city()).equals(townCode))
+                        && codeOf(town.city()).equals(Optional.of(townCode)))
                 .findFirst()
-                .map(town -> new TownArea(town, kilometres, regionsAround(town, kilometres)));
+                .map(town -> new TownArea(town, townCode, kilometres, regionsAround(town, kilometres)));
     }
 
     private static List<String> regionsAround(Cities.Located town, int kilometres) {
@@ -60,10 +61,6 @@ record TownArea(Cities.Located town, int kilometres, List<String> regions) {
                 .distinct()
                 .sorted()
                 .toList();
-    }
-
-    String townCode() {
-        return codeOf(town.city()).orElseThrow();
     }
 
     /** The kilometres between the two towns, if they are in one country. */

@@ -1,5 +1,7 @@
 package com.jitrace.app.text;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import com.ibm.icu.lang.UCharacter;
 import com.ibm.icu.util.ULocale;
 import java.io.Serializable;
@@ -32,6 +34,12 @@ public record Language(String tag) implements Serializable {
     private static final Pattern ACCEPTED = Pattern.compile("(?i)[\\s\"']*(?<tag>\\*|" + TAG.pattern()
             + ")(?![a-z0-9])[^;]*(;\\s*q\\s*=\\s*(?<weight>[0-9]*[.,]?[0-9]+))?");
     private static final Set<String> ISO_CODES = Set.copyOf(List.of(ULocale.getISOLanguages()));
+
+    private static final int CACHED_HEADERS_MAX = 500;
+    private static final Cache<String, List<String>> TAGS_BY_HEADER = Caffeine.newBuilder()
+            .maximumSize(CACHED_HEADERS_MAX)
+            .executor(Runnable::run)
+            .build();
 
     /** Made on first use, because it takes long. */
     private static final class LanguageNames {
@@ -88,9 +96,13 @@ public record Language(String tag) implements Serializable {
 
     /** The ranges of an Accept-Language header in small letters, best first, without variants and extensions. Unreadable entries are left out. */
     public static Stream<String> acceptedTags(String header) {
+        String beginning = header.substring(0, Math.min(header.length(), HEADER_CHARACTERS_MAX));
+        return TAGS_BY_HEADER.get(beginning, Language::readTags).stream();
+    }
+
+    private static List<String> readTags(String header) {
         // some clients write a weight with a decimal comma
-        return Stream.of(header.substring(0, Math.min(header.length(), HEADER_CHARACTERS_MAX))
-                        .split("(?<![=][01]),|,(?![0-9])", -1))
+        return Stream.of(header.split("(?<![=][01]),|,(?![0-9])", -1))
                 .map(ACCEPTED::matcher)
                 .filter(Matcher::lookingAt)
                 .flatMap(Language::ranges)
@@ -98,7 +110,8 @@ public record Language(String tag) implements Serializable {
                 .sorted(Comparator.comparingDouble(Locale.LanguageRange::getWeight)
                         .reversed())
                 .map(Locale.LanguageRange::getRange)
-                .distinct();
+                .distinct()
+                .toList();
     }
 
     /** With the other tags of its language, such as "he" for "iw". */

@@ -9,6 +9,7 @@ import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 
 /** Holds a signed-in request until its organisation's read model has what is final for others, such as a shipment to it. */
@@ -25,6 +26,14 @@ public class ReadModelCatchUpFilter implements Filter {
     @Override
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
+        // a consumer's check then does not pay for a bean of the request
+        if (((HttpServletRequest) request).getUserPrincipal() != null) {
+            awaitReadModel();
+        }
+        chain.doFilter(request, response);
+    }
+
+    private void awaitReadModel() {
         try {
             user.who().ifPresent(who -> projectionWaiter.await(who.organisation()));
         } catch (RuntimeException e) {
@@ -33,6 +42,5 @@ public class ReadModelCatchUpFilter implements Filter {
                 throw e;
             }
         }
-        chain.doFilter(request, response);
     }
 }
