@@ -177,15 +177,20 @@ class TierLivesIT {
                 thing.suppliedBy = Optional.empty();
                 assertThat(thing.tier.batch().acts(thing.index)).as(this::told).endsWith("return");
             } else if (thing.suppliedBy.isEmpty() && !thing.recalled) {
-                if (thing.hasBadPart()) {
-                    assertThat(any(thing.tier.lines())
-                                    .send(Body.codes(thing.code()))
-                                    .faults())
-                            .containsExactly("capture.blocked-parts");
+                SupplyLine line = any(thing.tier.lines());
+                if (isHalfBuilt(thing) || thing.hasBadPart()) {
+                    assertThat(line.send(Body.codes(thing.code())).faults())
+                            .as(this::told)
+                            .containsExactly(isHalfBuilt(thing) ? "capture.incomplete" : "capture.blocked-parts");
                 } else {
-                    supply(List.of(thing), any(thing.tier.lines()));
+                    supply(List.of(thing), line);
                 }
             }
+        }
+
+        /** Above the first tier, the bill asks for a part and a casting. */
+        private boolean isHalfBuilt(Thing thing) {
+            return tiers.indexOf(thing.tier) > 0 && thing.part.isPresent() != thing.casting.isPresent();
         }
 
         private void supply(List<Thing> things, SupplyLine line) throws Exception {
