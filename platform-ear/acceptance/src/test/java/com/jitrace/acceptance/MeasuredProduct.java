@@ -126,7 +126,15 @@ final class MeasuredProduct implements OperatedSite, AutoCloseable {
     }
 
     long databaseMegabytes() throws IOException {
-        try (Stream<Path> files = Files.walk(home.resolve("db"))) {
+        return megabytes("db");
+    }
+
+    long chainMegabytes() throws IOException {
+        return megabytes("chain");
+    }
+
+    private long megabytes(String folder) throws IOException {
+        try (Stream<Path> files = Files.walk(home.resolve(folder))) {
             return files.mapToLong(file -> file.toFile().length()).sum() >> 20;
         }
     }

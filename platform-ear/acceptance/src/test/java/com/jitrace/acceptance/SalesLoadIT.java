@@ -40,6 +40,23 @@ class SalesLoadIT {
      */
     private record Rates(double single, double large, double costOfKeys) {}
 
+    private record DiskUse(long databaseMegabytes, long chainMegabytes) {
+        static DiskUse of(MeasuredProduct product) throws IOException, InterruptedException {
+            product.awaitQuiet();
+            return new DiskUse(product.databaseMegabytes(), product.chainMegabytes());
+        }
+
+        void printGrowth(MeasuredProduct product, String what, int sales) throws IOException, InterruptedException {
+            DiskUse now = of(product);
+            MeasuredProduct.say(
+                    "disk for each of %,d %s: database %.2f KB, chain %.2f KB",
+                    sales,
+                    what,
+                    (now.databaseMegabytes - databaseMegabytes) * 1024.0 / sales,
+                    (now.chainMegabytes - chainMegabytes) * 1024.0 / sales);
+        }
+    }
+
     private List<Rates> ours = List.of();
     private int sold;
 
@@ -78,13 +95,17 @@ class SalesLoadIT {
         MeasuredData data = MeasuredData.of(version);
         try (MeasuredProduct product = new MeasuredProduct(data.newHome(), version)) {
             MeasuredShop shop = new MeasuredShop(data.stock());
+            DiskUse beforeSales = DiskUse.of(product);
             sold = shop.tills(product).sell(WARM_UP_TILLS, 1, WARM_UP).size();
+            beforeSales.printGrowth(product, "single sales", sold);
             round("warm-up", product, shop, LARGE, BURST);
             Rates few = rates(product, shop);
             if (stored <= sold) {
                 return List.of(few);
             }
+            DiskUse beforeFill = DiskUse.of(product);
             shop.fill(product, stored - sold);
+            beforeFill.printGrowth(product, "sales in large requests", stored - sold);
             sold = stored;
             return List.of(few, rates(product, shop));
         }
