@@ -87,7 +87,10 @@ public class LabelDesignsResource {
             String id,
             String name,
             LabelPaper stock,
+
+            @Schema(description = "Of a roll's label, in millimetres like the height; not used for sheets")
             int width,
+
             int height,
             int dpi,
             Symbology symbol,
