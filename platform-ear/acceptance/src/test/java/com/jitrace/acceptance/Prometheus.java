@@ -27,7 +27,7 @@ record Prometheus(Process process, int port) implements AutoCloseable {
                 folder.resolve("prometheus.yml"),
                 OperatorManual.MONITORING
                         .blockWith("scrape_configs")
-                        .replace("https://trace.example.com", node.url())
+                        .replace("https://wiki.example.com/jitrace", node.url() + "/manual")
                         .replace("/opt/jitrace", node.program().toString())
                         .replace("127.0.0.1:9464", node.monitoring()));
         int port = PortOwnerFinder.choose("127.0.0.1", 0);
