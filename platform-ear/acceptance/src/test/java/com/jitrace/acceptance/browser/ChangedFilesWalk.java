@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -38,10 +39,12 @@ final class ChangedFilesWalk {
 
     private final Path folder;
     private final String chain;
-    private final List<String> unproved = listed("### Values that are not proved");
+    private final List<String> unproved = new ArrayList<>(listed("### Values that are not proved"));
     private final List<String> optional = listed("### What can be left out");
 
-    ChangedFilesWalk(Path folder) throws IOException {
+    /** @param passportFields the manual lists them as a whole, because each pack names its own */
+    ChangedFilesWalk(Path folder, Set<String> passportFields) throws IOException {
+        unproved.addAll(passportFields);
         this.folder = folder;
         this.chain = Files.readString(folder.resolve("chain.txt"));
     }

@@ -3,6 +3,8 @@ package com.jitrace.acceptance.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import com.jitrace.acceptance.FreshBrand;
 import com.jitrace.acceptance.Running;
 import com.jitrace.chain.merkle.Hash;
@@ -21,8 +23,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -47,7 +51,33 @@ record ExportedSiteWalk(FreshBrand site, Path folder) {
             Files.copy(folder.resolve(name), kept.resolve(name), StandardCopyOption.REPLACE_EXISTING);
         }
         siteAnswers(chain);
-        new ChangedFilesWalk(folder).walk();
+        new ChangedFilesWalk(folder, passportFields(admin)).walk();
+    }
+
+    /** The fields that the saved answers have beyond those of the REST API, whose answers have no passport. */
+    private Set<String> passportFields(Desk admin) throws IOException {
+        Set<String> saved = new HashSet<>();
+        Set<String> ofVerdicts = new HashSet<>();
+        try (Stream<Path> files = Files.list(folder.resolve("answers"))) {
+            for (Path file : files.toList()) {
+                JsonObject answer =
+                        JsonParser.parseString(Files.readString(file)).getAsJsonObject();
+                if (answer.has("gtin")) {
+                    String item = answer.get("gtin").getAsString() + "/"
+                            + answer.get("code").getAsString();
+                    String verdict = admin.page()
+                            .request()
+                            .get(site.url() + "/api/v1/items/" + item)
+                            .text();
+                    saved.addAll(answer.keySet());
+                    ofVerdicts.addAll(
+                            JsonParser.parseString(verdict).getAsJsonObject().keySet());
+                }
+            }
+        }
+        saved.removeAll(ofVerdicts);
+        assertThat(saved).contains("hasBatteryMass").doesNotContain("state", "proof", "journey", "sale");
+        return saved;
     }
 
     private void siteAnswers(String chain) throws IOException {
