@@ -64,8 +64,8 @@ final class CheckerItemTexts {
                                                 "The server states a doubt that the chain cannot prove. Read the page of the item."))
                 .flatMap(Optional::stream)
                 .forEach(warning -> lines.add("warning: " + warning));
-        lines.add(
-                "not checked: The proof does not cover the lot, its dates, the certificate number, the headline, checks or marks.");
+        lines.add("not checked: The proof does not cover the lot, its dates, the certificate number, the headline,"
+                + " checks, marks, or the passport fields of an answer.");
         lines.add("No proof shows that this label is on the right item.");
         return lines;
     }

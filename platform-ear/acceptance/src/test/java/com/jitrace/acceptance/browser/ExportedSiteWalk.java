@@ -168,7 +168,7 @@ record ExportedSiteWalk(FreshBrand site, Path folder) {
         expect(
                 checkers,
                 0,
-                "(?s)issued by .* for .*warning: The brand has recalled.*not checked: The proof does not cover the lot",
+                "(?s)issued by .* for .*warning: The brand has recalled.*not checked: The proof does not cover the lot.*passport fields",
                 site.item("RECALLED"),
                 "--chain",
                 chain);

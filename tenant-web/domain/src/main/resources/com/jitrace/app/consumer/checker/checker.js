@@ -80,7 +80,10 @@ function printFacts({ brand, product, owner, reasons, facts = [] }, status) {
   console.log(`issued by ${brand} for ${product.name}`.replace(/\p{Cc}/gu, ' '));
   facts.forEach(({ name, value }) => console.log(`recorded: ${name} is ${value}`.replace(/\p{Cc}/gu, ' ')));
   warnings.filter(Boolean).forEach(warning => console.log('warning: ' + warning));
-  console.log('not checked: The proof does not cover the lot, its dates, the certificate number, the headline, checks or marks.');
+  console.log(
+    'not checked: The proof does not cover the lot, its dates, the certificate number, the headline,' +
+      ' checks, marks, or the passport fields of an answer.',
+  );
   console.log('No proof shows that this label is on the right item.');
 }
 
