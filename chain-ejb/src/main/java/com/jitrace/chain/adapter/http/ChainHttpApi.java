@@ -34,7 +34,10 @@ public final class ChainHttpApi {
     private static final Pattern TILE = Pattern.compile(
             "/chain/tile/(entries|[0-9]{1,2})/(?!x000/)((?:x[0-9]{3}/){0,4}[0-9]{3})(?:\\.p/([1-9][0-9]{0,2}))?");
     private static final Pattern NUMBERED = Pattern.compile("/chain/(blocks|entries|proof)/(0|[1-9][0-9]{0,14})");
-    private static final Pattern ITEM = Pattern.compile("item/[0-9A-HJKMNP-TV-Z]{5}/(0|[1-9][0-9]{0,7})");
+    /** Only the keys that end in an item have a slash. */
+    private static final Pattern KEY_WITH_ITEM = Pattern.compile(
+            "(item/|recovery\\.|dispute\\.|stock\\.[0-9a-f]{32}\\.)[0-9A-HJKMNP-TV-Z]{5}/(0|[1-9][0-9]{0,7})");
+
     private static final Pattern STATE = Pattern.compile("/chain/state/([A-Za-z0-9._/-]{1,200})");
     private static final Pattern FROM = Pattern.compile("(?:.*&)?from=(0|[1-9][0-9]{0,14})(?:&.*)?");
 
@@ -166,7 +169,7 @@ public final class ChainHttpApi {
     }
 
     private HttpAnswer state(String key) {
-        if (key.contains("/") && !ITEM.matcher(key).matches()) {
+        if (key.contains("/") && !KEY_WITH_ITEM.matcher(key).matches()) {
             return HttpAnswer.problem(400, "KEY", "No key of the state", "an item is item/{ref}/{index}");
         }
         return node.checkpoint().isPresent()

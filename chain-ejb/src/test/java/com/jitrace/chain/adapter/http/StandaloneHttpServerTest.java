@@ -147,10 +147,21 @@ class StandaloneHttpServerTest {
                 "/chain/state/item/7F3KQ/x",
                 "/chain/state/item/7F3KQ/01",
                 "/chain/state/item/7F3K/1",
-                "/chain/state/item/7F3KQ")) {
+                "/chain/state/item/7F3KQ",
+                "/chain/state/dispute.7F3KQ/01",
+                "/chain/state/party.7F3KQ/1")) {
             assertThat(send("GET", path).statusCode()).as(path).isEqualTo(400);
         }
         assertThat(send("GET", "/chain/state/item/7F3KQ/1").statusCode()).isEqualTo(200);
         assertThat(send("GET", "/chain/state/party.nobody").statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void keysThatEndInAnItemAreServed() throws Exception {
+        for (String key : List.of("recovery.7F3KQ/0", "dispute.7F3KQ/12", "stock." + "1a".repeat(16) + ".7F3KQ/12")) {
+            HttpResponse<byte[]> answer = send("GET", "/chain/state/" + key);
+            assertThat(answer.statusCode()).as(key).isEqualTo(200);
+            assertThat(answer.body()).asString().contains("\"key\":\"" + key + "\"");
+        }
     }
 }
