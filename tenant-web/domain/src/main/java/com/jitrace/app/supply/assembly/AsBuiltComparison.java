@@ -147,6 +147,8 @@ public record AsBuiltComparison(List<Line> lines, List<MovementRefusal> refusals
             BillOfMaterialView.@Nullable Line line, TracingMode tracing, long room, long pieces) {
         if (line == null) {
             return Optional.of("assembly.not-on-bill");
+        } else if (line.tracing() == TracingMode.NONE) {
+            return Optional.of("assembly.not-traced");
         } else if (line.tracing() != tracing) {
             return Optional.of(tracing == TracingMode.PIECE ? "assembly.not-by-code" : "assembly.not-counted");
         }

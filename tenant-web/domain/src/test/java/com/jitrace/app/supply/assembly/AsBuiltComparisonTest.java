@@ -84,6 +84,13 @@ class AsBuiltComparisonTest {
     }
 
     @Test
+    void aPartThatIsNotTracedNeedsNeitherCodeNorLot() {
+        assertThat(cause(piece("P", OIL, HERE))).isEqualTo("assembly.not-traced");
+        counted.add(new AssemblyItemAndPartsState.Counted(LOT, OIL, 1, 100));
+        assertThat(build(false).refusals()).contains(new MovementRefusal(LOT, "assembly.not-traced"));
+    }
+
+    @Test
     void aPartThatCannotBeUsedIsNamedWithItsCause() {
         assertThat(cause(piece("P", WHEEL, HERE.withStatus(ItemState.CONSUMED))))
                 .isEqualTo("assembly.consumed");
