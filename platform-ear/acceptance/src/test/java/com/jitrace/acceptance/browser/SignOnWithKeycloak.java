@@ -9,6 +9,7 @@ import com.jitrace.launcher.process.DeadlinePoller;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.options.AriaRole;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -45,6 +46,11 @@ class SignOnWithKeycloak {
             assertThat(page.getByTestId("who")).hasText("Test Lin");
             assertThat(lin.open("products").open("account").page().getByTestId("federated"))
                     .isVisible();
+            assertThat(lin.open("mail").page().getByTestId("federated"))
+                    .containsText("need an account with a password");
+            assertThat(page.getByTestId("address")).hasCount(0);
+            assertThat(lin.open("team").page().getByRole(AriaRole.MAIN))
+                    .containsText("need an account with a password");
             keycloak.administer("PUT", "/works/users/lin/groups/audit", "");
             awaitSignedOut(site, page, "another group");
             lin.shown("public-sign-on").click("sign-on");
@@ -64,7 +70,7 @@ class SignOnWithKeycloak {
         admin.open("team")
                 .fill("provider-issuer", issuer)
                 .fill("provider-client", "jitrace")
-                .fill("provider-BRAND_USER", "office")
+                .fill("provider-BRAND_ADMIN", "office")
                 .fill("provider-AUDITOR", "audit")
                 .click("connect")
                 .isRefused("secret")
