@@ -41,10 +41,13 @@
       return {answer, found: {steps: [{id: 'code', result: 'none'}], facts: {}, proved: {}}, fits: false};
     }
     const succession = await json('/chain/succession'), label = await bound(verifier, answer, held(location.pathname));
+    let noble;
     const found = await verify(answer, {
       ...label, genesis, succession, pinned: dataset.genesis, state: document.querySelector('[data-state]').dataset.state,
-      now: Date.now(), fallback: () => load('/static/noble-ed25519.js', dataset.noble),
+      now: Date.now(), fallback: () => noble = noble || load('/static/noble-ed25519.js', dataset.noble),
     });
+    // the verifier takes any error for a wrong proof, but a script that did not load says nothing about the item
+    await noble;
     if (dataset.facts) {
       const {checkFacts} = await load('/static/facts.js', dataset.facts);
       found.steps.push({id: 'facts', result: await checkFacts(verifier, answer)});

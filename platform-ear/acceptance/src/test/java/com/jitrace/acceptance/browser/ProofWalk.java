@@ -206,6 +206,11 @@ record ProofWalk(FreshBrand site, ProofTab tab) {
                         route -> altered(route, answer -> resign(answer, Forger.Alteration.FORGED))),
                 NO_ED25519);
         assertThat(forged.all()).isEqualTo("no");
+        Said unloaded =
+                tab.check(site.item("SOLD"), page -> page.route("**/noble-ed25519.js", Route::abort), NO_ED25519);
+        assertThat(unloaded.all())
+                .as("a script that does not load is no wrong proof")
+                .isEqualTo("failed");
         tab.check(site.item("SOLD"), "");
         List<String> usual = tab.loaded();
         assertThat(usual).noneMatch(url -> url.contains("noble"));
