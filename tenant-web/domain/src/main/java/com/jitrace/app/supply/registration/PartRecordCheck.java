@@ -14,8 +14,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Checks the texts of one record against its specification; has no side effects. */
 final class PartRecordCheck {
@@ -91,9 +93,9 @@ final class PartRecordCheck {
             fault("certificate", typed.certificate(), PartRecordFaultCode.CERTIFICATE_FORM);
         }
         boolean writable = faults.isEmpty();
-        specification
-                .compare(measured)
-                .deviations()
+        Set<String> unread = faults.stream().map(FieldFault::field).collect(Collectors.toSet());
+        specification.compare(measured).deviations().stream()
+                .filter(one -> !unread.contains(one.name()))
                 .forEach(
                         one -> faults.add(PartRecordFaultCode.valueOf(one.kind().name())
                                 .fault(row, one.name(), one.found(), one.expected())));

@@ -111,6 +111,13 @@ class PartRecordCheckTest {
     }
 
     @Test
+    void aValueThatCannotBeReadIsNotCalledMissingToo() {
+        assertThat(check("", "", cells("500,125")).faults())
+                .extracting(PartRecordFaultCode::of)
+                .containsExactly(PartRecordFaultCode.NUMBER_AMBIGUOUS);
+    }
+
+    @Test
     void aBlankCellIsAValueThatIsNotGiven() {
         assertThat(check("", "", cells(" ")).faults())
                 .extracting(PartRecordFaultCode::of)
