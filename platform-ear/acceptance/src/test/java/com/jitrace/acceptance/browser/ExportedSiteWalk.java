@@ -14,6 +14,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import java.io.IOException;
 import java.net.URI;
@@ -109,6 +110,7 @@ record ExportedSiteWalk(FreshBrand site, Path folder) {
             List<String> requests = new ArrayList<>();
             page.onRequest(request -> requests.add(request.url()));
             consumerReads(page, origin);
+            aLostScriptIsNoWrongProof(phone.newPage(), origin);
             aHiddenSaleIsNoticed(page, origin, chain);
             aChangedPassportIsNoticed(page, origin);
             assertThat(requests).as("the operator is not asked").allMatch(url -> url.startsWith(origin));
@@ -253,6 +255,16 @@ record ExportedSiteWalk(FreshBrand site, Path folder) {
         assertThat(page.locator(".verdict.red")).containsText("no record");
         page.navigate(origin + "/passport/01/" + site.gtin(3));
         assertThat(page.locator("main")).containsText("7.5");
+    }
+
+    private void aLostScriptIsNoWrongProof(Page page, String origin) {
+        page.addInitScript(ProofWalk.NO_ED25519);
+        page.route("**/noble-ed25519.js", Route::abort);
+        page.navigate(origin + path("OPEN"));
+        assertThat(page.locator(".verdict")).containsText("could not be loaded");
+        page.unrouteAll();
+        page.reload();
+        assertThat(page.locator(".verdict.blue")).containsText("issued this code");
     }
 
     private void aHiddenSaleIsNoticed(Page page, String origin, String chain) throws IOException {

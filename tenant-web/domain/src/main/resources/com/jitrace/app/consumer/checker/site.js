@@ -8,7 +8,8 @@ const language = (query.get('lang') || navigator.language).startsWith('zh') ? 'z
 const { genesis, succession, brand, texts } = await (await fetch('/static/chain.json')).json();
 const say = (key, ...values) => texts[language][key].replace(/\{(\d)\}/g, (_, at) => values[at]);
 const pinned = await chainId(genesis);
-const signers = await signersOf({ genesis, succession }, pinned, () => import('./noble-ed25519.js'));
+let fallback;
+const signers = () => signersOf({ genesis, succession }, pinned, () => (fallback = import('./noble-ed25519.js')));
 const COLOURS = { released: 'blue', sold: 'amber', owned: 'amber', consumed: 'amber' };
 const CALMEST_FIRST = ['blue', 'grey', 'amber', 'red'];
 
@@ -50,7 +51,11 @@ async function schemasFor(passport = []) {
   return schemasOf(path => files.get(path));
 }
 
-const notProved = error => [verdict('red', say('site-copy.not-proved'), paragraph(error.message, 'note'))];
+async function notProved(error) {
+  // throws if the script did not load, which says nothing about the proof
+  await fallback;
+  return [verdict('red', say('site-copy.not-proved'), paragraph(error.message, 'note'))];
+}
 
 /** Later layers replace the values of earlier ones. Only the passport of these goods themselves can end. */
 function passportCard(layers, granularity) {
@@ -89,7 +94,7 @@ async function item(code, gtin) {
   if (!wellFormed(code)) return [verdict('grey', say('site-copy.mistyped'))];
   const { answer, passport, warning } = (await record(code)) || {};
   if (!answer) return [verdict('red', say('site-copy.unknown', brand))];
-  return provedRecord(signers, { answer, passport }, { code, gtin }, await schemasFor(passport)).then(
+  return provedRecord(await signers(), { answer, passport }, { code, gtin }, await schemasFor(passport)).then(
     found => itemCards(answer, found, warning),
     notProved,
   );
@@ -136,7 +141,7 @@ async function content() {
   const goods = { gtin: model.padStart(14, '0'), lot: decodeURIComponent(lot || '') };
   const { product, passport } = (await record(`${goods.gtin}/${goods.lot}`)) || {};
   if (!passport) return [verdict('grey', say('passport.none'))];
-  return provedPassport(signers, passport, goods, await schemasFor(passport)).then(
+  return provedPassport(await signers(), passport, goods, await schemasFor(passport)).then(
     layers => [verdict('grey', product), passportCard(layers, lot ? 'batch' : 'model')],
     notProved,
   );
