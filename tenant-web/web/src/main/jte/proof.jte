@@ -3,7 +3,7 @@
 !{var text = page.text();}
 <details id="check" data-genesis="${parts.genesis()}" data-verifier="${parts.integrity("verifier.js")}"
     data-proved="${parts.integrity("proved.js")}" data-facts="${page.itemFacts().isEmpty() ? null : parts.integrity("facts.js")}"
-    data-noble="${parts.integrity("noble-ed25519.js")}" data-testid="check">
+    data-noble="${parts.integrity("noble-ed25519.js")}" data-failed="${text.say("check.all.failed")}" data-testid="check">
   <summary data-testid="check-open">${text.say("page.proof")}</summary>
   <p>${page.proofSection().proofSentence(parts.isChainClosed())}</p>
   <p data-testid="who-signs">${parts.hasOneValidator() ? text.say("trust.alone") : ""}

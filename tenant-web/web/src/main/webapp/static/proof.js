@@ -130,5 +130,13 @@
   // files.js asks the same of the same proof
   Object.assign(panel, {prove, sha256});
   panel.words = () => json('/proof/words?lang=' + document.documentElement.lang);
-  panel.addEventListener('toggle', () => check().catch(() => { result.dataset.result = 'failed'; }), {once: true});
+  let started = false;
+  panel.addEventListener('toggle', async () => {
+    if (!panel.open || started) return;
+    started = true;
+    delete result.dataset.result;
+    await check().catch(() => show({'check.all.failed': dataset.failed}, {steps: [], facts: {}}, 'failed'));
+    // a check that could not run is tried again when the panel is next opened
+    started = result.dataset.result !== 'failed';
+  });
 })();

@@ -86,6 +86,7 @@ class ConsumerJourneyIT {
             walk.aProofWithAPartMissingIsNoConfirmation();
             walk.aChangedVerifierIsNotRun();
             walk.aBrowserWithoutEd25519ChecksWithTheFallback();
+            walk.aLostConnectionIsToldAndTheCheckCanBeRepeated();
             walk.aPageThatCameByPlainHttpChecksToo();
         }
     }

@@ -63,6 +63,14 @@ final class ProofTab implements AutoCloseable {
         }
     }
 
+    /** Closes and opens the panel after a failed check, and returns the new result. */
+    String openAgain() {
+        page.getByTestId("check-open").click();
+        page.getByTestId("check-open").click();
+        return page.locator("#check-result[data-result]:not([data-result=failed])")
+                .getAttribute("data-result");
+    }
+
     /** The addresses that the last check has loaded. */
     List<String> loaded() {
         return ((List<?>) page.evaluate("performance.getEntriesByType('resource').map(entry => entry.name)"))

@@ -221,6 +221,12 @@ record ProofWalk(FreshBrand site, ProofTab tab) {
                 .allMatch(url -> url.endsWith("/chain/genesis") || url.endsWith("/chain/succession"));
     }
 
+    void aLostConnectionIsToldAndTheCheckCanBeRepeated() {
+        Said offline = tab.check(site.item("SOLD"), page -> page.route("**/proof/words*", Route::abort), "");
+        assertThat(offline.words()).contains("could not run");
+        assertThat(tab.openAgain()).isEqualTo("ok");
+    }
+
     void aPageThatCameByPlainHttpChecksToo() {
         Said said = tab.check(site.item("SOLD"), "delete Crypto.prototype.subtle;");
         assertThat(said.all()).as(said.toString()).isEqualTo("ok");
