@@ -170,7 +170,11 @@ public final class ChainHttpApi {
 
     private HttpAnswer state(String key) {
         if (key.contains("/") && !KEY_WITH_ITEM.matcher(key).matches()) {
-            return HttpAnswer.problem(400, "KEY", "No key of the state", "an item is item/{ref}/{index}");
+            return HttpAnswer.problem(
+                    400,
+                    "KEY",
+                    "No key of the state",
+                    "{ref}/{index} follows item/, recovery., dispute. or stock.{lot}.");
         }
         return node.checkpoint().isPresent()
                 ? HttpAnswer.current(
