@@ -13,6 +13,7 @@ import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.chain.gateway.ChainGateway;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +67,8 @@ class WorkWhereItIsDueTest {
     }
 
     private long statementsToProjectTheSaleOf(int item) {
+        // UnfinishedWorkTracker renews its marks from time to time; after this pause it does so for each sale
+        application.clock().move(Duration.ofMinutes(1));
         channel.asShop(() -> application
                 .the(MovementService.class)
                 .record(new SellGoodsCommand(channel.items(item, item), TestChannel.HAMBURG)));
