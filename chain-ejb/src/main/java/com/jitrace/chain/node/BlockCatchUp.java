@@ -70,8 +70,9 @@ final class BlockCatchUp {
         if (blocks.height() > chain.tip().height()) {
             LOG.log(
                     Level.WARNING,
-                    "height {0}: another block than this node's was certified",
-                    chain.tip().height() + 1);
+                    "height " + (chain.tip().height() + 1) + ": another block than this node's was certified;"
+                            + " this node votes again at log sizes above "
+                            + blocks.watermark().size());
             blocks.replace(block.firstIndex(), block.body(), certificate.note());
         } else {
             blocks.append(block.firstIndex(), block.body());

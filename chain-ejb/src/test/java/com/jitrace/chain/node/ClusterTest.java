@@ -11,6 +11,10 @@ import com.jitrace.chain.node.propose.BlockOrdering;
 import com.jitrace.chain.signing.SignedBatch;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
 import org.junit.jupiter.api.Test;
 
 /** Single cases that the simulation only reaches by chance. */
@@ -127,7 +131,9 @@ class ClusterTest extends Cluster {
         submitted("v2", "shop");
         turns(15);
         cut.clear();
-        turns(40);
+        assertThat(catchUpWarningsDuringTurns(40))
+                .contains("height " + height + ": another block than this node's was certified;"
+                        + " this node votes again at log sizes above " + signed);
         assertThat(stray.blocks.body(height)).isNotEqualTo(voted);
         assertAllEqual();
         assertThat(stray.blocks.watermark().size()).isGreaterThanOrEqualTo(signed);
@@ -135,6 +141,20 @@ class ClusterTest extends Cluster {
         stray.boot();
         turns(15);
         assertAllEqual();
+    }
+
+    private List<String> catchUpWarningsDuringTurns(int count) throws InterruptedException {
+        Logger log = Logger.getLogger(BlockCatchUp.class.getName());
+        List<String> warnings = new CopyOnWriteArrayList<>();
+        log.setLevel(Level.WARNING);
+        log.setFilter(entry -> warnings.add(new SimpleFormatter().formatMessage(entry)));
+        try {
+            turns(count);
+        } finally {
+            log.setFilter(null);
+            log.setLevel(null);
+        }
+        return warnings;
     }
 
     @Test
