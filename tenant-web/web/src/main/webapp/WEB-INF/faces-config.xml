@@ -3,6 +3,7 @@
               xsi:schemaLocation="https://jakarta.ee/xml/ns/jakartaee https://jakarta.ee/xml/ns/jakartaee/web-facesconfig_4_0.xsd" version="4.0">
   <factory><exception-handler-factory>com.jitrace.app.web.console.layout.UnavailableExceptionHandlerFactory</exception-handler-factory></factory>
   <application>
+    <message-bundle>com.jitrace.app.text.console</message-bundle>
     <el-resolver>com.jitrace.app.web.console.list.MethodCacheResolver</el-resolver>
     <system-event-listener>
       <system-event-listener-class>com.jitrace.app.web.console.list.ListExportListener</system-event-listener-class>

@@ -61,6 +61,10 @@ final class TradeWalk {
         office.program.settle();
         page.reload();
         brand.click(page.getByLabel("Revoke this authorisation: " + name));
+        String authorisation = page.getByTestId("chosen").inputValue();
+        page.getByTestId("chosen").evaluate("select => select.selectedOptions[0].value = 'ended-meanwhile'");
+        brand.fill("typed", name).click("revoke").isRefused("This choice is no longer available");
+        page.getByTestId("chosen").selectOption(authorisation);
         brand.fill("typed", "somebody else").click("revoke").isRefused("Nothing was revoked");
         brand.fill("typed", name).click("revoke").isTold("The revocation is being recorded");
     }
