@@ -41,6 +41,6 @@ class DemoSupplyChain {
         String login = admin + "@demo";
         Product product = accounts.as(login, () -> demoSupplyingBrands.product(brand, 1, productName, done));
         String ref = accounts.as(login, () -> goods.release(brand.id(), product, done));
-        return new DemoTier(brand, login, product, demoCodeExport.lines(admin, ref, accounts::as, done));
+        return new DemoTier(brand, login, product, ref, demoCodeExport.lines(admin, ref, accounts::as, done));
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param rows of its items: number, GTIN, code, link
  */
-record DemoTier(Organisation brand, String login, Product product, List<String[]> rows) {
+record DemoTier(Organisation brand, String login, Product product, String batch, List<String[]> rows) {
     List<String> codes() {
         return rows.stream().map(row -> row[2]).toList();
     }

@@ -58,12 +58,12 @@ class DemoTierGoods {
         DemoGoodsJourney.move(
                 brand,
                 movementService.record(new ReleaseGoodsCommand(
-                        new GoodsSelection.Range(ref, 0, 1), lot(product, 1), Optional.of(WORKS))),
+                        new GoodsSelection.Range(ref, 0, 1), lot(product, ref, 1), Optional.of(WORKS))),
                 done);
         DemoGoodsJourney.move(
                 brand,
                 movementService.record(new ReleaseGoodsCommand(
-                        new GoodsSelection.Range(ref, 2, ITEMS - 1), lot(product, 2), Optional.of(WORKS))),
+                        new GoodsSelection.Range(ref, 2, ITEMS - 1), lot(product, ref, 2), Optional.of(WORKS))),
                 done);
         return ref;
     }
@@ -98,9 +98,9 @@ class DemoTierGoods {
         return movementService.record(new SellGoodsCommand(new GoodsSelection.Codes(codes), WORKS));
     }
 
-    QualityNoticeService.Given reportFirstLot(Product product) {
+    QualityNoticeService.Given reportFirstLot(DemoTier tier) {
         QualityNoticeService.Outcome outcome = qualityNoticeService.give(
-                lot(product, 1),
+                lot(tier.product(), tier.batch(), 1),
                 new DefectAndRemedyText(
                         "Cells of this lot can overheat while charging.", "Stop using them.", FaultSeverity.CRITICAL));
         if (outcome instanceof QualityNoticeService.Given given) {
@@ -109,8 +109,11 @@ class DemoTierGoods {
         throw new IllegalStateException("the demo's notice was not given: " + outcome);
     }
 
-    /** Each tier has labels of its own, because a customer knows its supplier's too. */
-    private static String lot(Product product, int number) {
-        return product.name().substring(0, 3).toUpperCase(Locale.ROOT) + "-10" + number;
+    /**
+     * Each tier has labels of its own, because a customer knows its supplier's too. So has each batch, because a start that was interrupted
+     * may have left a lot on hold.
+     */
+    private static String lot(Product product, String batch, int number) {
+        return product.name().substring(0, 3).toUpperCase(Locale.ROOT) + "-10" + number + "-" + batch;
     }
 }

@@ -53,7 +53,7 @@ class DemoTiers {
                 bikes.login(),
                 new DemoWorkshop.Swap(bikes.codes().get(1), battery.get(2), battery.get(1)),
                 done);
-        accounts.as(cells.login(), () -> goods.reportFirstLot(cells.product()));
+        accounts.as(cells.login(), () -> goods.reportFirstLot(cells));
         accounts.issueKeys(demo);
         DemoParts.add(demo, AFFECTED, bikes.rows().subList(0, 2));
     }

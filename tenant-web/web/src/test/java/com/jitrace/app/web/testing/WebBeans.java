@@ -113,6 +113,21 @@ public final class WebBeans implements Extension {
             "security.signin.SignInFlow",
             "template.LanguageList");
 
+    /** The demo's three tiers, and what they are made with. */
+    private static final List<String> OF_DEMO = List.of(
+            "DemoAccounts",
+            "DemoAdmission",
+            "DemoCodeExport",
+            "DemoConsents",
+            "DemoDeliveries",
+            "DemoFreightForwarder",
+            "DemoSupplierAgreements",
+            "DemoSupplyChain",
+            "DemoSupplyingBrands",
+            "DemoTierGoods",
+            "DemoTiers",
+            "DemoWorkshop");
+
     void add(@Observes BeforeBeanDiscovery discovery) {
         Stream.of(
                         PUBLIC.stream(),
@@ -120,6 +135,7 @@ public final class WebBeans implements Extension {
                         Stream.of(EpcisCaptureEndpoints.class, EpcisQueryEndpoints.class),
                         PACKAGE_PRIVATE.stream().map(WebBeans::load),
                         OF_LISTS.stream().map(WebBeans::load),
+                        OF_DEMO.stream().map(name -> loadClass("com.jitrace.app.start.demo." + name)),
                         resourcesAndProviders().stream(),
                         classesOf("rest").filter(WebBeans::hasScope))
                 .<Class<?>>flatMap(some -> some)
@@ -150,8 +166,12 @@ public final class WebBeans implements Extension {
     }
 
     private static Class<?> load(String name) {
+        return loadClass(WEB + name);
+    }
+
+    private static Class<?> loadClass(String name) {
         try {
-            return Class.forName(WEB + name, false, WebBeans.class.getClassLoader());
+            return Class.forName(name, false, WebBeans.class.getClassLoader());
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException(name, e);
         }
