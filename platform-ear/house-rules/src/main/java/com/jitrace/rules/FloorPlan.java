@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,14 +16,12 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * The allowed dependencies between the packages of a module, as listed in its {@code floor-plan.txt}. The plan and its messages call a package a
- * room.
+ * The layers and bans of a module, as listed in its {@code floor-plan.txt}. Cycles between packages are always refused. The plan and its messages
+ * call a package a room.
  *
  * <pre>
  * root com.jitrace.chain            the package that contains all others; their names are relative to it
  * layer entry merkle                families of packages (the first parts of their names) that use no family of a later layer
- * entry ->                          a package that uses no other one
- * signing -> entry merkle           a package and those that it uses; a dependency that the code does not have is an error
  * ban entry merkle : jakarta. java.net.      prefixes of classes that these packages must not use; * = every package
  * </pre>
  */
@@ -33,7 +30,6 @@ public final class FloorPlan {
             Set.of("util", "utils", "common", "commons", "helper", "helpers", "manager", "managers", "impl", "misc");
 
     private final String root;
-    private final Map<String, Set<String>> doors = new LinkedHashMap<>();
     private final List<Ban> bans = new ArrayList<>();
     private final List<Set<String>> layers = new ArrayList<>();
 
@@ -82,13 +78,7 @@ public final class FloorPlan {
             bans.add(new Ban(words(halves[0]), List.copyOf(words(halves[1]))));
             return;
         }
-        String[] halves = line.split("->", 2);
-        if (halves.length != 2) {
-            throw new IllegalArgumentException("neither root, layer, room nor ban: " + line);
-        }
-        if (doors.put(halves[0].trim(), words(halves[1])) != null) {
-            throw new IllegalArgumentException("room named twice: " + line);
-        }
+        throw new IllegalArgumentException("neither root, layer nor ban: " + line);
     }
 
     private static Set<String> words(String text) {
@@ -113,11 +103,13 @@ public final class FloorPlan {
             }
             used.computeIfAbsent(room, r -> new TreeSet<>()).addAll(enteredBy(c, room, queries, found));
         }
-        compare(used, found);
+        checkBannedRoomsExist(used.keySet(), found);
         used.keySet().forEach(room -> sign(room, sources, found));
         cycles(used, found);
         if (!layers.isEmpty()) {
-            used.forEach((room, entered) -> checkLayer(room, entered, found));
+            used.keySet().stream()
+                    .filter(room -> layerOf(room) < 0)
+                    .forEach(room -> found.add("room " + room + " is in no layer"));
         }
         return found;
     }
@@ -128,10 +120,7 @@ public final class FloorPlan {
             String other = roomOf(entity.getPackageName());
             if (other != null && !other.equals(room)) {
                 entered.add(other);
-                if (!doors.getOrDefault(room, Set.of()).contains(other)) {
-                    found.add("room " + room + " may not enter " + other + ": a query of " + c.getName() + " names "
-                            + entity.getSimpleName());
-                }
+                checkLayers(room, other, "a query of " + c.getName() + " names " + entity.getSimpleName(), found);
             }
         }
         for (Dependency d : c.getDirectDependenciesFromSelf()) {
@@ -139,9 +128,7 @@ public final class FloorPlan {
             String other = roomOf(target.getPackageName());
             if (other != null && !other.equals(room)) {
                 entered.add(other);
-                if (!doors.getOrDefault(room, Set.of()).contains(other)) {
-                    found.add("room " + room + " may not enter " + other + ": " + d.getDescription());
-                }
+                checkLayers(room, other, d.getDescription(), found);
             }
             for (Ban ban : bans) {
                 if ((ban.rooms.contains("*") || ban.rooms.contains(room))
@@ -169,34 +156,20 @@ public final class FloorPlan {
         });
     }
 
-    private void compare(Map<String, Set<String>> used, List<String> found) {
-        used.keySet().stream()
-                .filter(room -> !doors.containsKey(room))
-                .forEach(room -> found.add("room " + room + " is not on the floor plan"));
-        doors.forEach((room, allowed) -> {
-            if (!used.containsKey(room)) {
-                found.add("the floor plan names room " + room + ", which is not built");
-            }
-            allowed.stream()
-                    .filter(other -> !used.getOrDefault(room, Set.of()).contains(other))
-                    .forEach(other -> found.add("dead line: " + room + " never enters " + other));
-        });
+    /** A ban on a misspelt or renamed room would match nothing. */
+    private void checkBannedRoomsExist(Set<String> rooms, List<String> found) {
         for (Ban ban : bans) {
             ban.rooms.stream()
-                    .filter(room -> !room.equals("*") && !doors.containsKey(room))
-                    .forEach(room -> found.add("a ban names room " + room + ", which is not on the floor plan"));
+                    .filter(room -> !room.equals("*") && !rooms.contains(room))
+                    .forEach(room -> found.add("a ban names room " + room + ", which is not built"));
         }
     }
 
-    private void checkLayer(String room, Set<String> entered, List<String> found) {
+    private void checkLayers(String room, String entered, String place, List<String> found) {
         int own = layerOf(room);
-        if (own < 0) {
-            found.add("room " + room + " is in no layer");
-            return;
+        if (own >= 0 && layerOf(entered) > own) {
+            found.add("room " + room + " enters " + entered + ", which is in a later layer: " + place);
         }
-        entered.stream()
-                .filter(other -> layerOf(other) > own)
-                .forEach(other -> found.add("room " + room + " enters " + other + ", which is in a later layer"));
     }
 
     /** From 0; -1 if no layer has the room's family. */

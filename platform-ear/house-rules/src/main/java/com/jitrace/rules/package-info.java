@@ -1,5 +1,5 @@
-/** Compares a module's floor plan with its packages, limits the size of packages and beans, sets the size of large tests, and makes the
- * worst files for readers; knows nothing of what the code does.
+/** Compares a module's floor plan with its packages, sets the size of large tests, and makes the worst files for readers; knows nothing of
+ * what the code does.
  *
  * <p><b>rules</b> ← the test of every module
  */

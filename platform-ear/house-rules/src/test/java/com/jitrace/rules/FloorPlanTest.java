@@ -30,50 +30,41 @@ class FloorPlanTest {
 
     @Test
     void aBuildingThatFollowsThePlanHasNoDifferences() throws IOException {
-        assertThat(differences("root p\na ->\nb -> a", clean())).isEmpty();
+        assertThat(differences("root p", clean())).isEmpty();
     }
 
     @Test
-    void aDoorThatIsNotOnThePlanIsNamed() throws IOException {
-        assertThat(differences("root p\na ->\nb ->", clean())).anyMatch(d -> d.startsWith("room b may not enter a"));
+    void aBanOnARoomThatIsNotBuiltIsNamed() throws IOException {
+        assertThat(differences("root p\nban c : java.util.Random", clean()))
+                .containsExactly("a ban names room c, which is not built");
     }
 
     @Test
-    void aDoorNobodyUsesIsADeadLine() throws IOException {
-        assertThat(differences("root p\na -> b\nb -> a", clean())).contains("dead line: a never enters b");
-    }
-
-    @Test
-    void aRoomThatIsNotOnThePlanAndOneThatIsNotBuiltAreNamed() throws IOException {
-        assertThat(differences("root p\na ->\nc ->", clean()))
-                .contains("room b is not on the floor plan", "the floor plan names room c, which is not built");
-    }
-
-    @Test
-    void aDoorToALaterLayerIsNamedAlthoughItIsOnThePlan() throws IOException {
-        assertThat(differences("root p\nlayer a\nlayer b\na ->\nb -> a", clean()))
-                .isEmpty();
-        assertThat(differences("root p\nlayer b\nlayer a\na ->\nb -> a", clean()))
-                .containsExactly("room b enters a, which is in a later layer");
+    void aUseOfALaterLayerIsNamedWithItsPlace() throws IOException {
+        assertThat(differences("root p\nlayer a\nlayer b", clean())).isEmpty();
+        assertThat(differences("root p\nlayer b\nlayer a", clean()))
+                .singleElement()
+                .asString()
+                .startsWith("room b enters a, which is in a later layer: Field <p.b.B.a>");
     }
 
     @Test
     void aRoomWithoutALayerIsNamed() throws IOException {
-        assertThat(differences("root p\nlayer a\na ->\nb -> a", clean())).containsExactly("room b is in no layer");
+        assertThat(differences("root p\nlayer a", clean())).containsExactly("room b is in no layer");
     }
 
     @Test
     void aCycleIsNamed() throws IOException {
         var files = new java.util.HashMap<>(clean());
         files.put("p/a/A.java", "package p.a; public class A { p.b.B b; }");
-        assertThat(differences("root p\na -> b\nb -> a", files)).contains("room a is part of a cycle");
+        assertThat(differences("root p", files)).contains("room a is part of a cycle");
     }
 
     @Test
     void aRoomWithoutASignIsNamed() throws IOException {
         var files = new java.util.HashMap<>(clean());
         files.remove("p/a/package-info.java");
-        assertThat(differences("root p\na ->\nb -> a", files)).anyMatch(d -> d.startsWith("room a has no sign"));
+        assertThat(differences("root p", files)).anyMatch(d -> d.startsWith("room a has no sign"));
     }
 
     @Test
@@ -81,33 +72,33 @@ class FloorPlanTest {
         var files = new java.util.HashMap<>(clean());
         files.put("p/util/U.java", "package p.util; public class U {}");
         files.put("p/util/package-info.java", SIGN.formatted("p.util"));
-        assertThat(differences("root p\na ->\nb -> a\nutil ->", files))
+        assertThat(differences("root p", files))
                 .contains("room util is a dumping ground: divide it by meaning");
     }
 
     @Test
     void aBannedClassIsNamed() throws IOException {
-        assertThat(differences("root p\na ->\nb -> a\nban a : java.util.Random", clean()))
+        assertThat(differences("root p\nban a : java.util.Random", clean()))
                 .anyMatch(d -> d.startsWith("room a may not touch java.util.Random"));
     }
 
     @Test
-    void anEntityInTheTextOfAQueryIsADoor() throws IOException {
+    void anEntityInTheTextOfAQueryIsADependency() throws IOException {
         var files = new java.util.HashMap<>(clean());
         files.put("jakarta/persistence/Entity.java", "package jakarta.persistence; public @interface Entity {}");
         files.put("p/b/Bottle.java", "package p.b; @jakarta.persistence.Entity public class Bottle {}");
         files.put(
                 "p/a/A.java",
                 "package p.a; public class A { java.util.Random r; String q = \"select b from Bottle b where b.x = 1\"; }");
-        assertThat(differences("root p\na ->\nb ->", files))
-                .contains("room a may not enter b: a query of p.a.A names Bottle");
+        assertThat(differences("root p\nlayer a\nlayer b", files))
+                .contains("room a enters b, which is in a later layer: a query of p.a.A names Bottle");
     }
 
     @Test
     void twoClassesOfOneNameAreNamed() throws IOException {
         var files = new java.util.HashMap<>(clean());
         files.put("p/b/A.java", "package p.b; public class A {}");
-        assertThat(differences("root p\na ->\nb -> a", files)).contains("two classes are called A: p.a.A, p.b.A");
+        assertThat(differences("root p", files)).contains("two classes are called A: p.a.A, p.b.A");
     }
 
     @Test

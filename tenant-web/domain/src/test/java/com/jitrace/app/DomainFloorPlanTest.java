@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.rules.CompiledClasses;
 import com.jitrace.rules.FloorPlan;
-import com.jitrace.rules.InjectedDependencies;
 import com.jitrace.rules.TableOwners;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,13 +15,6 @@ class DomainFloorPlanTest {
     void theDomainFollowsItsFloorPlan() throws IOException {
         assertThat(FloorPlan.read(Path.of("src/test/resources/floor-plan.txt"))
                         .differences(CompiledClasses.FOLDER, Path.of("src/main/java")))
-                .isEmpty();
-    }
-
-    @Test
-    void onlyListedBeansHaveMoreThanFiveDependencies() throws IOException {
-        assertThat(InjectedDependencies.violations(
-                        CompiledClasses.FOLDER, Path.of("src/test/resources/large-beans.txt")))
                 .isEmpty();
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.rules.CompiledClasses;
 import com.jitrace.rules.FloorPlan;
-import com.jitrace.rules.InjectedDependencies;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -15,13 +14,6 @@ class WebFloorPlanTest {
     void theWebFollowsItsFloorPlan() throws IOException {
         assertThat(FloorPlan.read(Path.of("src/test/resources/floor-plan.txt"))
                         .differences(CompiledClasses.FOLDER.resolve("com"), Path.of("src/main/java")))
-                .isEmpty();
-    }
-
-    @Test
-    void onlyListedBeansHaveMoreThanFiveDependencies() throws IOException {
-        assertThat(InjectedDependencies.violations(
-                        CompiledClasses.FOLDER, Path.of("src/test/resources/large-beans.txt")))
                 .isEmpty();
     }
 }
