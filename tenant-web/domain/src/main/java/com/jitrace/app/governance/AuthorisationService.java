@@ -1,5 +1,9 @@
 package com.jitrace.app.governance;
 
+import jakarta.enterprise.context.Dependent;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.governance.territory.TerritoryInput;
 import com.jitrace.app.governance.territory.TerritoryService;
@@ -41,25 +45,23 @@ public class AuthorisationService {
 
     private final UnitOfWork unitOfWork;
     private final OrganisationDirectory organisationDirectory;
-    private final AuthorisationRepository authorisations;
+    private final Outbox outbox;
+    private final ReadModelQueries readModelQueries;
+    private final PartnershipRepository partnershipRepository;
     private final PartnershipService partnershipService;
     private final ChainRulesVersion rules;
     private final TerritoryService territories;
 
     @Inject
-    AuthorisationService(
-            UnitOfWork unitOfWork,
-            OrganisationDirectory organisationDirectory,
-            AuthorisationRepository authorisations,
-            PartnershipService partnershipService,
-            ChainRulesVersion rules,
-            TerritoryService territories) {
+    AuthorisationService(UnitOfWork unitOfWork, OrganisationDirectory organisationDirectory, Outbox outbox, ReadModelQueries readModelQueries, PartnershipRepository partnershipRepository, PartnershipService partnershipService, ChainRulesVersion rules, TerritoryService territories) {
         this.territories = territories;
         this.rules = rules;
         this.partnershipService = partnershipService;
         this.unitOfWork = unitOfWork;
         this.organisationDirectory = organisationDirectory;
-        this.authorisations = authorisations;
+        this.outbox = outbox;
+        this.readModelQueries = readModelQueries;
+        this.partnershipRepository = partnershipRepository;
     }
 
     /** Authorises a partner, which is a new offer after an end; returns the id of the row in the brand's outbox. */
@@ -81,7 +83,7 @@ public class AuthorisationService {
         territories.narrow(brand, statement, scope.regions());
         partnershipService.offerAgain(brand, partnerParty);
         String party = organisationDirectory.brandParty(brand);
-        return unitOfWork.inTransaction(() -> authorisations.add(admin, party, statement));
+        return unitOfWork.inTransaction(() -> outbox.add(brand, party, "authorise", admin, List.of(statement)));
     }
 
     /** Revokes an authorisation; returns the id of the row in the brand's outbox. */
@@ -91,8 +93,8 @@ public class AuthorisationService {
         String party = organisationDirectory.brandParty(brand);
         boolean powers = rules.haveBrandPowers();
         return unitOfWork.inTransaction(
-                () -> revocations(powers ? authorisations.all() : List.of(), authorisation).stream()
-                        .map(revocation -> authorisations.add(admin, party, revocation))
+                () -> revocations(powers ? readModelQueries.authorisations() : List.of(), authorisation).stream()
+                        .map(revocation -> outbox.add(brand, party, "revoke", admin, List.of(revocation)))
                         .toList()
                         .getLast());
     }
@@ -113,14 +115,14 @@ public class AuthorisationService {
                 .toList();
     }
 
-    /** Those of one partner. */
+    /** Returns the authorisations of one partner, and none for a party that is no partner of this brand. */
     public List<CertifiedAuthorisation> of(String party) {
-        return unitOfWork.readOnly(() -> authorisations.ofPartner(party));
+        return unitOfWork.readOnly(() -> partnershipRepository.name(party).isPresent() ? readModelQueries.authorisationsOf(party) : List.of());
     }
 
     /** The authorisations of this brand on the chain. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<CertifiedAuthorisation> all() {
-        return unitOfWork.readOnly(authorisations::forOwnGoods);
+        return unitOfWork.readOnly(readModelQueries::authorisationsForOwnGoods);
     }
 }

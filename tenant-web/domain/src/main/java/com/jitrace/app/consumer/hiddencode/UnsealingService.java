@@ -1,5 +1,16 @@
 package com.jitrace.app.consumer.hiddencode;
 
+import java.util.Optional;
+import jakarta.enterprise.context.Dependent;
+import com.jitrace.chain.entry.EventPlace;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.document.CommitmentFactory;
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.consumer.verification.RecordedCityName;
+import com.jitrace.app.consumer.unsealing.UnsealingObservation;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.scananalysis.CheckCountWorker;
 import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
@@ -28,20 +39,17 @@ class UnsealingService {
 
     private final Databases databases;
     private final OpenedItemRepository openedItemRepository;
-    private final UnsealingOutboxRepository unsealingOutboxRepository;
+    private final Outbox outbox;
+    private final CommitmentFactory commitmentFactory;
     private final CheckCountWorker checkCountWorker;
     private final EventPublisher eventPublisher;
 
     @Inject
-    UnsealingService(
-            Databases databases,
-            OpenedItemRepository openedItemRepository,
-            UnsealingOutboxRepository unsealingOutboxRepository,
-            CheckCountWorker checkCountWorker,
-            EventPublisher eventPublisher) {
+    UnsealingService(Databases databases, OpenedItemRepository openedItemRepository, Outbox outbox, CommitmentFactory commitmentFactory, CheckCountWorker checkCountWorker, EventPublisher eventPublisher) {
         this.databases = databases;
         this.openedItemRepository = openedItemRepository;
-        this.unsealingOutboxRepository = unsealingOutboxRepository;
+        this.outbox = outbox;
+        this.commitmentFactory = commitmentFactory;
         this.checkCountWorker = checkCountWorker;
         this.eventPublisher = eventPublisher;
     }
@@ -71,7 +79,7 @@ class UnsealingService {
         IssuedItem issued = item.issued();
         boolean added = openedItemRepository.addFirst(issued.ref(), issued.index(), first, partner);
         if (added) {
-            unsealingOutboxRepository.addOpened(item, first);
+            submitOpened(item, first);
             eventPublisher.publish(new ItemOpenedEvent(
                     issued.ref(),
                     issued.index(),
@@ -94,9 +102,29 @@ class UnsealingService {
         IssuedItem issued = item.issued();
         databases.inTransaction(issued.brand(), () -> {
             openedItemRepository.withdraw(issued.ref(), issued.index());
-            unsealingOutboxRepository.addWithdrawn(item);
+            submit(item, UnsealingObservation.WITHDRAWN, EventDetails.none());
             eventPublisher.publish(new UnsealingWithdrawnEvent(issued.ref(), issued.index(), account, item.now()));
             return true;
         });
+    }
+
+    private void submitOpened(OwnableItem item, ItemUnsealing unsealing) {
+        String region = AreaHierarchy.region(unsealing.area());
+        EventDetails details = EventDetails.none();
+        if (Regions.known(region)) {
+            String commitment = commitmentFactory.createCommitment(CanonicalJson.EMPTY
+                    .with("city", RecordedCityName.of(unsealing.area()))
+                    .with("day", unsealing.openedOn()));
+            details = details.withPlace(new EventPlace(AreaHierarchy.country(region), region, Optional.of(commitment)));
+        }
+        submit(item, UnsealingObservation.OPENED, details);
+    }
+
+    /** The step waits in the outbox while the chain stands still. */
+    private void submit(OwnableItem item, UnsealingObservation step, EventDetails details) {
+        outbox.addAgain(
+                item.issued().brand(),
+                item.brandParty(),
+                step.about(item.issued().ref(), item.issued().index(), details));
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.page;
 
 import com.jitrace.app.consumer.campaign.VoucherOffer;
-import com.jitrace.app.consumer.verification.AuthorisedShopQueries;
+import com.jitrace.app.consumer.verification.AuthorisedShopFinder;
 import com.jitrace.app.goods.catalogue.BrandAppearance;
 import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import java.util.Optional;
@@ -10,9 +10,9 @@ import java.util.Optional;
 public record BrandContent(
         BrandAppearance look,
         Optional<BrandPresentationService.Shown> words,
-        AuthorisedShopQueries.Shops shops,
+        AuthorisedShopFinder.Shops shops,
         boolean hasHiddenCode,
         Optional<VoucherOffer> offer) {
     public static final BrandContent NONE = new BrandContent(
-            BrandAppearance.PLAIN, Optional.empty(), AuthorisedShopQueries.Shops.NONE, false, Optional.empty());
+            BrandAppearance.PLAIN, Optional.empty(), AuthorisedShopFinder.Shops.NONE, false, Optional.empty());
 }

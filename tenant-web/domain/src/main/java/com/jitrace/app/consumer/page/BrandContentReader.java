@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.page;
 
 import com.jitrace.app.consumer.campaign.VoucherOfferService;
-import com.jitrace.app.consumer.verification.AuthorisedShopQueries;
+import com.jitrace.app.consumer.verification.AuthorisedShopFinder;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import com.jitrace.app.goods.code.HiddenCodeRangeRepository;
@@ -16,7 +16,7 @@ import java.util.Optional;
 @ApplicationScoped
 public class BrandContentReader {
     private final BrandPresentationService brandPresentationService;
-    private final AuthorisedShopQueries authorisedShopQueries;
+    private final AuthorisedShopFinder authorisedShopFinder;
     private final HiddenCodeRangeRepository hiddenCodeRangeRepository;
     private final VoucherOfferService vouchers;
     private final EndedTransportQueries transports;
@@ -25,13 +25,13 @@ public class BrandContentReader {
     @Inject
     BrandContentReader(
             BrandPresentationService brandPresentationService,
-            AuthorisedShopQueries authorisedShopQueries,
+            AuthorisedShopFinder authorisedShopFinder,
             HiddenCodeRangeRepository hiddenCodeRangeRepository,
             VoucherOfferService vouchers,
             EndedTransportQueries transports,
             Databases databases) {
         this.brandPresentationService = brandPresentationService;
-        this.authorisedShopQueries = authorisedShopQueries;
+        this.authorisedShopFinder = authorisedShopFinder;
         this.hiddenCodeRangeRepository = hiddenCodeRangeRepository;
         this.vouchers = vouchers;
         this.transports = transports;
@@ -43,7 +43,7 @@ public class BrandContentReader {
                 .map(item -> new BrandContent(
                         brandPresentationService.look(item.brand()),
                         brandPresentationService.read(item.brand(), reader),
-                        authorisedShopQueries.near(verdict),
+                        authorisedShopFinder.near(verdict),
                         databases.readOnly(
                                 item.brand(), () -> hiddenCodeRangeRepository.include(item.ref(), item.index())),
                         vouchers.offer(verdict)))

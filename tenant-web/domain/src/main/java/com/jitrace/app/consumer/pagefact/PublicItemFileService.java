@@ -15,25 +15,25 @@ import java.util.Optional;
 public class PublicItemFileService {
     private final Databases databases;
     private final EnabledPackCache enabledPackCache;
-    private final PublicStepAndFileQueries publicStepAndFileQueries;
+    private final PublicStepAndFileReader publicStepAndFileReader;
     private final MediaFileQueries mediaFileQueries;
 
     @Inject
     PublicItemFileService(
             Databases databases,
             EnabledPackCache enabledPackCache,
-            PublicStepAndFileQueries publicStepAndFileQueries,
+            PublicStepAndFileReader publicStepAndFileReader,
             MediaFileQueries mediaFileQueries) {
         this.databases = databases;
         this.enabledPackCache = enabledPackCache;
-        this.publicStepAndFileQueries = publicStepAndFileQueries;
+        this.publicStepAndFileReader = publicStepAndFileReader;
         this.mediaFileQueries = mediaFileQueries;
     }
 
     public Optional<MediaFile> find(OrganisationId brand, String ref, int index, String hash) {
         return databases.readOnly(
                 brand,
-                () -> publicStepAndFileQueries.of(enabledPackCache.of().own(), ref, index).stream()
+                () -> publicStepAndFileReader.of(enabledPackCache.of().own(), ref, index).stream()
                         .filter(fact -> fact.file().isPresent() && fact.value().equals(hash))
                         .findFirst()
                         .map(fact -> mediaFileQueries.findAll(List.of(hash)).get(hash)));

@@ -3,7 +3,7 @@ package com.jitrace.app.consumer.scananalysis;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.organisation.site.SiteQueries;
+import com.jitrace.app.organisation.site.SiteFinder;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -40,15 +40,15 @@ final class CheckBulkWriteRepository {
     private final ChannelMapTotalsRepository sums;
     private final Instant now;
     private final Session session;
-    private final SiteQueries siteQueries;
+    private final SiteFinder siteFinder;
     private @Nullable ZoneId zone;
 
     CheckBulkWriteRepository(
             ChannelMapTotalsRepository.Factory channelSumRepositoryFactory,
-            SiteQueries siteQueries,
+            SiteFinder siteFinder,
             Session session,
             Instant now) {
-        this.siteQueries = siteQueries;
+        this.siteFinder = siteFinder;
         this.session = session;
         this.sums = channelSumRepositoryFactory.create();
         this.now = now;
@@ -61,7 +61,7 @@ final class CheckBulkWriteRepository {
             return 0;
         }
         if (zone == null) {
-            zone = siteQueries.zone();
+            zone = siteFinder.zone();
         }
         long start = Duration.ofDays(check.epochDay()).toMillis();
         Instant at = Instant.ofEpochMilli(
@@ -322,21 +322,21 @@ final class CheckBulkWriteRepository {
     @Dependent
     static class Factory {
         private final ChannelMapTotalsRepository.Factory channelSumRepositoryFactory;
-        private final SiteQueries siteQueries;
+        private final SiteFinder siteFinder;
         private final Session session;
 
         @Inject
         Factory(
                 ChannelMapTotalsRepository.Factory channelSumRepositoryFactory,
-                SiteQueries siteQueries,
+                SiteFinder siteFinder,
                 Session session) {
             this.channelSumRepositoryFactory = channelSumRepositoryFactory;
-            this.siteQueries = siteQueries;
+            this.siteFinder = siteFinder;
             this.session = session;
         }
 
         CheckBulkWriteRepository create(Instant now) {
-            return new CheckBulkWriteRepository(channelSumRepositoryFactory, siteQueries, session, now);
+            return new CheckBulkWriteRepository(channelSumRepositoryFactory, siteFinder, session, now);
         }
 
         /** Deletes some of the rows that are past their term; the sums without days stay. */

@@ -1,5 +1,8 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.governance.territory.TerritoryQueries;
+import com.jitrace.app.governance.territory.PartnerTerritory;
+import com.jitrace.app.goods.arrival.DeliveryConfirmationQueries;
 import com.jitrace.app.consumer.unsealing.SealStatus;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.Product;
@@ -33,7 +36,9 @@ import java.util.Optional;
 class ItemFactsReader {
     private final SharedVerdictFactsReader sharedVerdictFactsReader;
     private final ReadModelQueries readModelQueries;
-    private final AuthorisedHolderQueries authorisedHolderQueries;
+    private final LicenceAndAuthorisationCache licenceAndAuthorisationCache;
+    private final TerritoryQueries territoryQueries;
+    private final DeliveryConfirmationQueries confirmations;
     private final ItemHistoryReader history;
     private final RecordFreshnessReader recordFreshnessReader;
     private final VerdictFactQueries verdictFactQueries;
@@ -44,21 +49,12 @@ class ItemFactsReader {
     private final PublicPartQueries publicPartQueries;
 
     @Inject
-    ItemFactsReader(
-            SharedVerdictFactsReader sharedVerdictFactsReader,
-            ReadModelQueries readModelQueries,
-            AuthorisedHolderQueries authorisedHolderQueries,
-            ItemHistoryReader history,
-            RecordFreshnessReader recordFreshnessReader,
-            VerdictFactQueries verdictFactQueries,
-            ProductRepository productRepository,
-            MissingGoodsQueries missingGoodsQueries,
-            GoodsMarkRepository goodsMarkRepository,
-            SupplyLinkQueries supplyLinkQueries,
-            PublicPartQueries publicPartQueries) {
+    ItemFactsReader(SharedVerdictFactsReader sharedVerdictFactsReader, ReadModelQueries readModelQueries, LicenceAndAuthorisationCache licenceAndAuthorisationCache, TerritoryQueries territoryQueries, DeliveryConfirmationQueries confirmations, ItemHistoryReader history, RecordFreshnessReader recordFreshnessReader, VerdictFactQueries verdictFactQueries, ProductRepository productRepository, MissingGoodsQueries missingGoodsQueries, GoodsMarkRepository goodsMarkRepository, SupplyLinkQueries supplyLinkQueries, PublicPartQueries publicPartQueries) {
         this.sharedVerdictFactsReader = sharedVerdictFactsReader;
         this.readModelQueries = readModelQueries;
-        this.authorisedHolderQueries = authorisedHolderQueries;
+        this.licenceAndAuthorisationCache = licenceAndAuthorisationCache;
+        this.territoryQueries = territoryQueries;
+        this.confirmations = confirmations;
         this.history = history;
         this.recordFreshnessReader = recordFreshnessReader;
         this.verdictFactQueries = verdictFactQueries;
@@ -94,7 +90,7 @@ class ItemFactsReader {
         ItemHistoryReader.Journey opened = history.journey(recorded.steps(), brandParty);
         List<Verdict.Step> journey = opened.steps();
         ProjectionProgress.Block asOf = progress.completeAt(cursor);
-        LicenceAndAuthorisationCache.Rights inForce = authorisedHolderQueries.rightsAt(item.brand(), cursor);
+        LicenceAndAuthorisationCache.Rights inForce = licenceAndAuthorisationCache.at(item.brand(), cursor);
         SalesTerritoryFinder territories = new SalesTerritoryFinder(
                 brandParty, item.productId(), batch.sheet(), inForce.authorisations(), asOf.time());
         CodeBatchDataPresenceFlags flags = sharedVerdictFactsReader.flags(item);
@@ -119,7 +115,7 @@ class ItemFactsReader {
                         journey,
                         flags.isMissing(missingGoodsQueries, item, state),
                         mark,
-                        authorisedHolderQueries.of(territories, item.ref(), state, flags)),
+                        holder(territories, item.ref(), state, flags)),
                 territories.markets(flags.homes()),
                 history.checks(item, now),
                 verdictFactQueries.isDoubted(flags, item),
@@ -151,5 +147,19 @@ class ItemFactsReader {
                 .filter(licence -> licence.brand().equals(brandParty))
                 .toList();
         return !licences.isEmpty() && licences.stream().allMatch(licence -> licence.until() < now);
+    }
+
+    private SalesTerritoryFinder.Holder holder(
+            SalesTerritoryFinder all, String ref, ItemState state, CodeBatchDataPresenceFlags flags) {
+        String party = SalesTerritoryFinder.holderOf(state);
+        if (!all.isPartner(party)) {
+            return new SalesTerritoryFinder.Holder(PartnerTerritory.NONE, 0, flags.territoryHidden());
+        }
+        return new SalesTerritoryFinder.Holder(
+                territoryQueries.cached(party, all.authorisations().of(party)),
+                flags.anyConfirmed() && !state.addressee().isEmpty()
+                        ? confirmations.confirmedAt(ref, state.custody())
+                        : 0,
+                flags.territoryHidden());
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.consumer.pagefact.PublicStepAndFileQueries;
+import com.jitrace.app.consumer.pagefact.PublicStepAndFileReader;
 import com.jitrace.app.consumer.pagefact.PublishedItemFact;
 import com.jitrace.app.extension.BrandPacks;
 import com.jitrace.app.extension.LabelledValue;
@@ -51,7 +51,7 @@ public class VerdictPackCaller {
     private final PackCaller packCaller;
     private final PackFieldLabelStore packFieldLabelStore;
     private final BrandTextTranslationRepository brandTextTranslationRepository;
-    private final PublicStepAndFileQueries publicStepAndFileQueries;
+    private final PublicStepAndFileReader publicStepAndFileReader;
     private final CommitmentOpeningRepository commitmentOpeningRepository;
 
     @Inject
@@ -62,7 +62,7 @@ public class VerdictPackCaller {
             PackCaller packCaller,
             PackFieldLabelStore packFieldLabelStore,
             BrandTextTranslationRepository brandTextTranslationRepository,
-            PublicStepAndFileQueries publicStepAndFileQueries,
+            PublicStepAndFileReader publicStepAndFileReader,
             CommitmentOpeningRepository commitmentOpeningRepository) {
         this.brandTextTranslationRepository = brandTextTranslationRepository;
         this.databases = databases;
@@ -70,7 +70,7 @@ public class VerdictPackCaller {
         this.packItemContextFactory = packItemContextFactory;
         this.packCaller = packCaller;
         this.packFieldLabelStore = packFieldLabelStore;
-        this.publicStepAndFileQueries = publicStepAndFileQueries;
+        this.publicStepAndFileReader = publicStepAndFileReader;
         this.commitmentOpeningRepository = commitmentOpeningRepository;
     }
 
@@ -99,7 +99,7 @@ public class VerdictPackCaller {
                 .toList();
         List<PublishedItemFact> facts = databases.readOnly(
                 item.brand(),
-                () -> publicStepAndFileQueries.of(packItemContextFactory.packs().own(), item.ref(), item.index()));
+                () -> publicStepAndFileReader.of(packItemContextFactory.packs().own(), item.ref(), item.index()));
         return new ProvableVerdict(
                 verdict.with(new PackVerdictReasons(items, findings, facts)), answer.ground(), answer.checked());
     }
@@ -208,7 +208,7 @@ public class VerdictPackCaller {
                     .readOnly(brand, () -> commitmentOpeningRepository.findAll(documents))
                     .forEach(opening -> StepPackValuesDocument.of(opening)
                             .filter(document -> !packs.own().description().owns(document.step())
-                                    || PublicStepAndFileQueries.showsStep(packs.own(), document.step()))
+                                    || PublicStepAndFileReader.showsStep(packs.own(), document.step()))
                             .ifPresent(document -> all.put(
                                     opening.commitment(),
                                     packFieldLabelStore.ofStep(packs, document.step(), language))));

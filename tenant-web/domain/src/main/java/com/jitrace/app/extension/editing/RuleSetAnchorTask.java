@@ -1,5 +1,18 @@
 package com.jitrace.app.extension.editing;
 
+import java.util.Optional;
+import java.util.List;
+import java.nio.charset.StandardCharsets;
+import com.jitrace.chain.merkle.Hash;
+import com.jitrace.chain.gateway.ChainGateway;
+import com.jitrace.chain.gateway.BatchOutcome;
+import com.jitrace.chain.entry.DocumentCommitmentStatement;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.app.sync.outbox.OutboxRepository;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.document.CommitmentFactory;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.extension.PackStepCursorRepository;
 import com.jitrace.app.extension.ruleset.RuleSetDraft;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
@@ -15,18 +28,18 @@ import jakarta.inject.Inject;
 public class RuleSetAnchorTask implements ScheduledTask {
     private final Databases databases;
     private final RuleSetRepository ruleSets;
-    private final RuleSetAnchorRepository ruleSetAnchorRepository;
+    private final Outbox outbox;
+    private final ChainGateway chain;
+    private final OutboxRepository outboxRepository;
     private final PackStepCursorRepository packStepCursorRepository;
 
     @Inject
-    RuleSetAnchorTask(
-            Databases databases,
-            RuleSetRepository ruleSets,
-            RuleSetAnchorRepository ruleSetAnchorRepository,
-            PackStepCursorRepository packStepCursorRepository) {
+    RuleSetAnchorTask(Databases databases, RuleSetRepository ruleSets, Outbox outbox, ChainGateway chain, OutboxRepository outboxRepository, PackStepCursorRepository packStepCursorRepository) {
         this.databases = databases;
         this.ruleSets = ruleSets;
-        this.ruleSetAnchorRepository = ruleSetAnchorRepository;
+        this.outbox = outbox;
+        this.chain = chain;
+        this.outboxRepository = outboxRepository;
         this.packStepCursorRepository = packStepCursorRepository;
     }
 
@@ -44,18 +57,27 @@ public class RuleSetAnchorTask implements ScheduledTask {
             RuleSetDraft draft = ruleSets.lockDraft();
             ruleSets.pending().ifPresent(version -> {
                 PackFile file = version.getFile();
-                if (ruleSetAnchorRepository.isRefused(version.getOutboxId())) {
+                if (outboxRepository.refused(version.getOutboxId()).isPresent()) {
                     version.refuse();
                     if (draft.isEmpty()) {
                         draft.replace(file);
                     }
                 }
-                ruleSetAnchorRepository.leafIndex(version.getOutboxId()).ifPresent(leafIndex -> {
+                leafIndex(version.getOutboxId()).ifPresent(leafIndex -> {
                     version.applyAfter(leafIndex);
                     packStepCursorRepository.follow(file, leafIndex);
                 });
             });
             return true;
         });
+    }
+
+    /** Empty until it is final. */
+    private Optional<Long> leafIndex(long outboxId) {
+        // entries follow their batch's own leaf
+        return outbox.certified(outboxId)
+                .flatMap(sent -> chain.outcome(sent.batchId()) instanceof BatchOutcome.Final batch
+                        ? Optional.of(batch.firstIndex() + 1 + sent.firstEntry())
+                        : Optional.empty());
     }
 }

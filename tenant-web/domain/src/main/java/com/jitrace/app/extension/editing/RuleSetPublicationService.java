@@ -1,5 +1,14 @@
 package com.jitrace.app.extension.editing;
 
+import java.nio.charset.StandardCharsets;
+import com.jitrace.chain.merkle.Hash;
+import com.jitrace.chain.gateway.ChainGateway;
+import com.jitrace.chain.gateway.BatchOutcome;
+import com.jitrace.chain.entry.DocumentCommitmentStatement;
+import com.jitrace.app.sync.outbox.OutboxRepository;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.document.CommitmentFactory;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.extension.ruleset.PublishedRuleSet;
 import com.jitrace.app.extension.ruleset.RuleSetDraft;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
@@ -31,20 +40,19 @@ public class RuleSetPublicationService {
     private final RuleSetRepository ruleSets;
     private final JobService jobService;
     private final OrganisationDirectory organisationDirectory;
-    private final RuleSetAnchorRepository ruleSetAnchorRepository;
+    private final ChainRulesVersion rules;
+    private final CommitmentFactory commitmentFactory;
+    private final Outbox outbox;
 
     @Inject
-    RuleSetPublicationService(
-            UnitOfWork unitOfWork,
-            RuleSetRepository ruleSets,
-            JobService jobService,
-            RuleSetAnchorRepository ruleSetAnchorRepository,
-            OrganisationDirectory organisationDirectory) {
+    RuleSetPublicationService(UnitOfWork unitOfWork, RuleSetRepository ruleSets, JobService jobService, ChainRulesVersion rules, CommitmentFactory commitmentFactory, Outbox outbox, OrganisationDirectory organisationDirectory) {
         this.organisationDirectory = organisationDirectory;
         this.unitOfWork = unitOfWork;
         this.ruleSets = ruleSets;
         this.jobService = jobService;
-        this.ruleSetAnchorRepository = ruleSetAnchorRepository;
+        this.rules = rules;
+        this.commitmentFactory = commitmentFactory;
+        this.outbox = outbox;
     }
 
     /** Empty without a draft. */
@@ -74,21 +82,29 @@ public class RuleSetPublicationService {
             List<Long> submissions = new ArrayList<>();
             if (!needsNote(draft, inForce)) {
                 ruleSets.addWithoutNote(draft, who.accountId(), now);
-            } else if (!ruleSetAnchorRepository.arePossible()) {
+            } else if (!rules.haveNotes()) {
                 return SaveResult.NotStored.of("", "own-rules.chain-too-old");
             } else if (stored.getDryRun().isEmpty() && needsDryRun(draft, inForce)) {
                 return SaveResult.NotStored.of("", "own-rules.try-first");
             } else {
                 String content = stored.getContent().orElseThrow();
-                RuleSetAnchorRepository.Sent note = ruleSetAnchorRepository.send(who, party, number, content);
+                String commitment = commitTo(number, content);
+ long note = outbox.add(who.organisation(), party, "rules", who, List.of(new DocumentCommitmentStatement(commitment)));
                 PublishedRuleSet version = new PublishedRuleSet(number, content, who.accountId(), now);
-                version.awaitNote(note.commitment(), note.outboxId());
+                version.awaitNote(commitment, note);
                 ruleSets.add(version);
-                submissions.add(note.outboxId());
+                submissions.add(note);
             }
             stored.discard();
             return new SaveResult.Stored(List.of(String.valueOf(number)), 1, 0, submissions);
         });
+    }
+
+    /** docs/spec/documents.md defines what the note of a version commits to. */
+    private String commitTo(int version, String content) {
+        return commitmentFactory.createCommitment(CanonicalJson.EMPTY
+                .with("packFile", Hash.over(content.getBytes(StandardCharsets.UTF_8)).hex())
+                .with("version", version));
     }
 
     private static boolean needsNote(PackFile draft, PackFile inForce) {

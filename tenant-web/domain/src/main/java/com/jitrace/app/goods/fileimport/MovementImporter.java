@@ -57,28 +57,19 @@ public class MovementImporter implements Importer {
     private final MovementService movementService;
     private final LotRepository lotRepository;
     private final PackStepService packStepService;
-    private final ItemLotQueries itemLotQueries;
+    private final RowGtinAndLotValidator rowGtinAndLotValidator;
     private final UploadedZipRepository uploadedZipRepository;
     private final MovementRoles movementRoles;
 
     @Inject
-    MovementImporter(
-            UnitOfWork unitOfWork,
-            AccessCheckedCodeResolver accessCheckedCodeResolver,
-            ShipmentAddresseeFinder shipmentAddresseeFinder,
-            MovementService movementService,
-            LotRepository lotRepository,
-            PackStepService packStepService,
-            ItemLotQueries itemLotQueries,
-            UploadedZipRepository uploadedZipRepository,
-            MovementRoles movementRoles) {
+    MovementImporter(UnitOfWork unitOfWork, AccessCheckedCodeResolver accessCheckedCodeResolver, ShipmentAddresseeFinder shipmentAddresseeFinder, MovementService movementService, LotRepository lotRepository, PackStepService packStepService, RowGtinAndLotValidator rowGtinAndLotValidator, UploadedZipRepository uploadedZipRepository, MovementRoles movementRoles) {
         this.unitOfWork = unitOfWork;
         this.accessCheckedCodeResolver = accessCheckedCodeResolver;
         this.shipmentAddresseeFinder = shipmentAddresseeFinder;
         this.movementService = movementService;
         this.lotRepository = lotRepository;
         this.packStepService = packStepService;
-        this.itemLotQueries = itemLotQueries;
+        this.rowGtinAndLotValidator = rowGtinAndLotValidator;
         this.uploadedZipRepository = uploadedZipRepository;
         this.movementRoles = movementRoles;
     }
@@ -181,7 +172,7 @@ public class MovementImporter implements Importer {
                                 .inLine(step.row())));
             }
         }
-        RowGtinAndLotValidator.checkLots(itemLotQueries, check, read);
+        rowGtinAndLotValidator.checkLots(check, read);
         ValidatedSteps steps = movementService.check(MovementStep.innermostFirst(
                 read.stream().filter(step -> !check.hasFault(step.row())).toList()));
         new MovementImportOutcomeReporter(check, shipmentAddresseeFinder.names(self)).add(steps);

@@ -1,5 +1,13 @@
 package com.jitrace.app.goods.fileimport;
 
+import jakarta.inject.Inject;
+import jakarta.enterprise.context.Dependent;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.ItemRunTableRepository;
+import com.jitrace.app.sync.readmodel.ItemRunTable;
+import com.jitrace.app.sync.readmodel.ItemRunBuffer;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ScannedLabelText;
@@ -26,7 +34,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Compares the GTIN and the lot that a row states with the item of its code. */
-public final class RowGtinAndLotValidator {
+@Dependent
+public class RowGtinAndLotValidator {
     public static final ImportField GTIN = ImportField.of("gtin", ColumnHeaderDictionary.GTIN)
             .firstWith(cell -> !cell.isEmpty())
             .brokenBy(cell -> false);
@@ -37,7 +46,16 @@ public final class RowGtinAndLotValidator {
         }
     }
 
-    private RowGtinAndLotValidator() {}
+    private final UnitOfWork unitOfWork;
+    private final LotRepository lots;
+    private final ItemRunTableRepository itemRunTableRepository;
+
+    @Inject
+    RowGtinAndLotValidator(UnitOfWork unitOfWork, LotRepository lots, ItemRunTableRepository itemRunTableRepository) {
+        this.unitOfWork = unitOfWork;
+        this.lots = lots;
+        this.itemRunTableRepository = itemRunTableRepository;
+    }
 
     /** A supplied item has its maker's GTIN on its label, and that of its buyer in the records. */
     public static Optional<FieldFault> otherGtin(FieldRow row, IssuedItem item) {
@@ -53,7 +71,7 @@ public final class RowGtinAndLotValidator {
     }
 
     /** For items that are released already. One without a lot contradicts nothing. */
-    static void checkLots(ItemLotQueries lots, ImportFileCheck check, List<MovementStep> steps) {
+    void checkLots(ImportFileCheck check, List<MovementStep> steps) {
         MappedTable file = check.file();
         Map<OrganisationId, List<StatedLot>> byBrand = new HashMap<>();
         for (MovementStep step : file.has(ReleaseColumns.LOT) ? steps : List.<MovementStep>of()) {
@@ -66,20 +84,19 @@ public final class RowGtinAndLotValidator {
                                 .add(new StatedLot(row, item)));
             }
         }
-        byBrand.forEach((brand, rows) -> checkLots(lots, check, brand, rows));
+        byBrand.forEach((brand, rows) -> checkLots(check, brand, rows));
     }
 
     /** Under the same headers files also number their deliveries, so a value must be known to be a lot. */
-    private static void checkLots(
-            ItemLotQueries lots, ImportFileCheck check, OrganisationId brand, List<StatedLot> rows) {
+    private void checkLots( ImportFileCheck check, OrganisationId brand, List<StatedLot> rows) {
         Map<IssuedItem, String> labels =
-                lots.labels(brand, rows.stream().map(StatedLot::item).toList());
+                labels(brand, rows.stream().map(StatedLot::item).toList());
         Map<Boolean, List<StatedLot>> byAgreement = rows.stream()
                 .filter(one -> labels.containsKey(one.item()))
                 .collect(Collectors.partitioningBy(one -> isSame(one.lot(), labels.getOrDefault(one.item(), ""))));
         boolean someAgree = !byAgreement.getOrDefault(true, List.of()).isEmpty();
         Map<String, Set<String>> lotsByProduct = new HashMap<>();
-        Function<String, Set<String>> lotsOf = product -> lots.labelsOf(brand, product).stream()
+        Function<String, Set<String>> lotsOf = product -> labelsOf(brand, product).stream()
                 .map(RowGtinAndLotValidator::comparable)
                 .collect(Collectors.toSet());
         String header = check.file().header(ReleaseColumns.LOT);
@@ -105,5 +122,32 @@ public final class RowGtinAndLotValidator {
     /** Spreadsheets drop leading zeros. */
     private static String comparable(String label) {
         return LotRepository.tidy(label).replaceFirst("^0+", "").toUpperCase(Locale.ROOT);
+    }
+
+    /** Returns the label of each item's lot; an item without a lot is left out. */
+    private Map<IssuedItem, String> labels(OrganisationId brand, List<IssuedItem> items) {
+        return unitOfWork.readDatabaseOf(brand, () -> {
+            ItemRunBuffer runs = itemRunTableRepository.buffer(ItemRunTable.READ_MODEL);
+            Function<IssuedItem, ItemStateRun.Span> span = item -> new ItemStateRun.Span(item.index(), item.index());
+            items.stream()
+                    .collect(Collectors.groupingBy(IssuedItem::ref, Collectors.mapping(span, Collectors.toList())))
+                    .forEach(runs::preload);
+            Map<String, List<IssuedItem>> byLot = items.stream()
+                    .collect(Collectors.groupingBy(item -> runs.within(item.ref(), span.apply(item))
+                            .getFirst()
+                            .state()
+                            .lot()));
+            Map<IssuedItem, String> labels = new HashMap<>();
+            lots.labels(byLot.keySet())
+                    .forEach((lot, label) ->
+                            byLot.getOrDefault(lot, List.of()).forEach(item -> labels.put(item, label)));
+            return labels;
+        });
+    }
+
+    /** Returns the labels of all lots of a product. */
+    private List<String> labelsOf(OrganisationId brand, String product) {
+        return unitOfWork.readDatabaseOf(
+                brand, () -> lots.of(product).stream().map(ProductionLot::label).toList());
     }
 }

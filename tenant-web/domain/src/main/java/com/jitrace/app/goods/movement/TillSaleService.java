@@ -13,7 +13,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.idempotency.IdempotentAnswer;
 import com.jitrace.app.organisation.site.Site;
-import com.jitrace.app.organisation.site.SiteQueries;
+import com.jitrace.app.organisation.site.SiteFinder;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -28,7 +28,7 @@ import java.util.function.Function;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.CLERK})
 public class TillSaleService {
     private final UnitOfWork unitOfWork;
-    private final SiteQueries siteQueries;
+    private final SiteFinder siteFinder;
     private final MovementPlanner planner;
     private final UnheldGoodsAttemptPublisher unheldGoodsAttemptPublisher;
     private final LastUserPlaceService lastUserPlaceService;
@@ -37,7 +37,7 @@ public class TillSaleService {
     @Inject
     TillSaleService(
             UnitOfWork unitOfWork,
-            SiteQueries siteQueries,
+            SiteFinder siteFinder,
             MovementPlanner planner,
             UnheldGoodsAttemptPublisher unheldGoodsAttemptPublisher,
             LastUserPlaceService lastUserPlaceService,
@@ -45,14 +45,14 @@ public class TillSaleService {
         this.saleBatcher = saleBatcher;
         this.lastUserPlaceService = lastUserPlaceService;
         this.unitOfWork = unitOfWork;
-        this.siteQueries = siteQueries;
+        this.siteFinder = siteFinder;
         this.planner = planner;
         this.unheldGoodsAttemptPublisher = unheldGoodsAttemptPublisher;
     }
 
     /** The open shop at which the signed-in person works. */
     public Optional<Site> shop() {
-        return siteQueries.of(unitOfWork.user()).filter(Site::sells);
+        return siteFinder.of(unitOfWork.user()).filter(Site::sells);
     }
 
     public RecordingResult sell(GoodsSelection.Codes goods, Optional<IdempotentAnswer<RecordingResult.Waiting>> keyed) {

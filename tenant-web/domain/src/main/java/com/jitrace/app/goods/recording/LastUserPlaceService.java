@@ -3,7 +3,7 @@ package com.jitrace.app.goods.recording;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.site.Site;
-import com.jitrace.app.organisation.site.SiteQueries;
+import com.jitrace.app.organisation.site.SiteFinder;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -18,16 +18,16 @@ public class LastUserPlaceService {
     private final Databases databases;
     private final CurrentUser user;
 
-    private final SiteQueries siteQueries;
+    private final SiteFinder siteFinder;
     private final LastUserPlaceRepository lastUserPlaceRepository;
 
     @Inject
     LastUserPlaceService(
             Databases databases,
             CurrentUser user,
-            SiteQueries siteQueries,
+            SiteFinder siteFinder,
             LastUserPlaceRepository lastUserPlaceRepository) {
-        this.siteQueries = siteQueries;
+        this.siteFinder = siteFinder;
         this.databases = databases;
         this.user = user;
         this.lastUserPlaceRepository = lastUserPlaceRepository;
@@ -35,12 +35,12 @@ public class LastUserPlaceService {
 
     /** The place of the site at which the person works. */
     public Optional<PlaceInput> ofOwnSite() {
-        return siteQueries.of(user.required()).map(this::place);
+        return siteFinder.of(user.required()).map(this::place);
     }
 
     /** The place of one of the organisation's open sites, by its id or GLN. */
     public Optional<PlaceInput> ofSite(String named) {
-        return siteQueries.open(user.required().organisation(), named).map(this::place);
+        return siteFinder.open(user.required().organisation(), named).map(this::place);
     }
 
     /** Sites with the same GLN are one place: the organisation's own entry goes first, and else each brand's counts for its goods. */
@@ -49,10 +49,10 @@ public class LastUserPlaceService {
         String named = listed.gln().isEmpty() ? listed.id() : listed.gln();
         Site site = listed.editable()
                 ? listed
-                : siteQueries.open(self, named).filter(Site::editable).orElse(listed);
+                : siteFinder.open(self, named).filter(Site::editable).orElse(listed);
         Map<OrganisationId, PlaceInput> byBrand = new HashMap<>();
         if (!site.editable()) {
-            siteQueries.byBrand(self, named).forEach((brand, its) -> byBrand.put(brand, PlaceInput.of(its)));
+            siteFinder.byBrand(self, named).forEach((brand, its) -> byBrand.put(brand, PlaceInput.of(its)));
         }
         return new PlaceInput(site.region(), site.city(), byBrand);
     }

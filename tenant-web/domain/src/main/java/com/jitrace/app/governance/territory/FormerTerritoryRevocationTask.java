@@ -1,5 +1,20 @@
 package com.jitrace.app.governance.territory;
 
+import java.util.Optional;
+import java.util.Map;
+import jakarta.enterprise.context.Dependent;
+import com.jitrace.chain.entry.Statement;
+import com.jitrace.chain.entry.RevokeAuthorisationStatement;
+import com.jitrace.chain.entry.DocumentCommitmentStatement;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.AuthoriseStatement;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.document.CommitmentOpeningRepository;
+import com.jitrace.app.sync.document.CommitmentOpening;
+import com.jitrace.app.sync.document.CommitmentFactory;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -20,20 +35,17 @@ class FormerTerritoryRevocationTask implements ScheduledTask {
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final TerritoryRepository rows;
-    private final TerritoryOutboxRepository territoryOutboxRepository;
+    private final Outbox outbox;
+    private final ReadModelQueries readModelQueries;
     private final Clock clock;
 
     @Inject
-    FormerTerritoryRevocationTask(
-            Databases databases,
-            OrganisationDirectory organisationDirectory,
-            TerritoryRepository rows,
-            TerritoryOutboxRepository territoryOutboxRepository,
-            Clock clock) {
+    FormerTerritoryRevocationTask(Databases databases, OrganisationDirectory organisationDirectory, TerritoryRepository rows, Outbox outbox, ReadModelQueries readModelQueries, Clock clock) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.rows = rows;
-        this.territoryOutboxRepository = territoryOutboxRepository;
+        this.outbox = outbox;
+        this.readModelQueries = readModelQueries;
         this.clock = clock;
     }
 
@@ -55,19 +67,24 @@ class FormerTerritoryRevocationTask implements ScheduledTask {
                 .flatMap(row -> unused(row, now).stream())
                 .distinct()
                 .toList();
-        unused.forEach(authorisation -> territoryOutboxRepository.revoke(brand, authorisation));
+        unused.forEach(authorisation -> outbox.addAgain(brand.organisation(), brand.id(), new RevokeAuthorisationStatement(authorisation)));
         return unused.size();
     }
 
     private List<String> unused(TerritoryDecision row, long now) {
-        List<CertifiedAuthorisation> given = territoryOutboxRepository.authorisationsOf(row.party());
+        List<CertifiedAuthorisation> given = readModelQueries.authorisationsOf(row.party());
         PartnerTerritory territory = PartnerTerritory.of(given, rows.of(row.party()));
         return given.stream()
                 .filter(one -> one.lasts(now))
                 .map(CertifiedAuthorisation::id)
                 .filter(id -> row.replaces().contains(id)
                         && !territory.needs(id, now)
-                        && !territoryOutboxRepository.isPassedOn(id, now))
+                        && !isPassedOn(id, now))
                 .toList();
+    }
+
+    private boolean isPassedOn(String authorisation, long now) {
+        return readModelQueries.authorisations().stream()
+                .anyMatch(one -> one.parent().equals(authorisation) && one.lasts(now));
     }
 }

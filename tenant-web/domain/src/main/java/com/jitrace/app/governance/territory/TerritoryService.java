@@ -1,5 +1,17 @@
 package com.jitrace.app.governance.territory;
 
+import jakarta.enterprise.context.Dependent;
+import com.jitrace.chain.entry.Statement;
+import com.jitrace.chain.entry.RevokeAuthorisationStatement;
+import com.jitrace.chain.entry.DocumentCommitmentStatement;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.document.CommitmentOpeningRepository;
+import com.jitrace.app.sync.document.CommitmentOpening;
+import com.jitrace.app.sync.document.CommitmentFactory;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.organisation.account.Allowed;
@@ -47,26 +59,29 @@ public class TerritoryService {
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final TerritoryRepository rows;
-    private final TerritoryOutboxRepository territoryOutboxRepository;
+    private final Outbox outbox;
+    private final CommitmentFactory commitmentFactory;
+    private final ReadModelQueries readModelQueries;
+    private final ChainRulesVersion rules;
+    private final TerritoryQueries territoryQueries;
+    private final CommitmentOpeningRepository commitmentOpeningRepository;
     private final PartnerLookup partnerLookup;
     private final EventPublisher eventPublisher;
 
     @Inject
-    TerritoryService(
-            UnitOfWork unitOfWork,
-            Databases databases,
-            OrganisationDirectory organisationDirectory,
-            TerritoryRepository rows,
-            TerritoryOutboxRepository territoryOutboxRepository,
-            PartnerLookup partnerLookup,
-            EventPublisher eventPublisher) {
+    TerritoryService(UnitOfWork unitOfWork, Databases databases, OrganisationDirectory organisationDirectory, TerritoryRepository rows, Outbox outbox, CommitmentFactory commitmentFactory, ReadModelQueries readModelQueries, ChainRulesVersion rules, TerritoryQueries territoryQueries, CommitmentOpeningRepository commitmentOpeningRepository, PartnerLookup partnerLookup, EventPublisher eventPublisher) {
         this.eventPublisher = eventPublisher;
         this.partnerLookup = partnerLookup;
         this.unitOfWork = unitOfWork;
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.rows = rows;
-        this.territoryOutboxRepository = territoryOutboxRepository;
+        this.outbox = outbox;
+        this.commitmentFactory = commitmentFactory;
+        this.readModelQueries = readModelQueries;
+        this.rules = rules;
+        this.territoryQueries = territoryQueries;
+        this.commitmentOpeningRepository = commitmentOpeningRepository;
     }
 
     /**
@@ -97,7 +112,7 @@ public class TerritoryService {
     /** Those of all partners of the signed-in brand, by party. */
     @Allowed(Role.BRAND_ADMIN)
     public Map<String, PartnerTerritory> all() {
-        return unitOfWork.readOnly(territoryOutboxRepository::territories);
+        return unitOfWork.readOnly(() -> territoryQueries.byParty(readModelQueries.authorisations()));
     }
 
     /** Whether a move is refused, because a distributor has authorised the partner for other regions. */
@@ -138,7 +153,7 @@ public class TerritoryService {
 
     private Outcome move(Party brand, String party, Set<String> areas, Optional<Long> from) {
         List<TerritoryDecision> earlier = rows.of(party);
-        List<CertifiedAuthorisation> given = territoryOutboxRepository.authorisationsOf(party);
+        List<CertifiedAuthorisation> given = readModelQueries.authorisationsOf(party);
         List<TerritoryMove> moves = TerritoryMove.of(
                 PartnerTerritory.of(given, earlier), areas, from.orElse(unitOfWork.now()), unitOfWork.now());
         if (moves.isEmpty()) {
@@ -154,7 +169,7 @@ public class TerritoryService {
             String id = move.kept().map(CertifiedAuthorisation::id).orElseGet(unitOfWork::newId);
             if (move.kept().isEmpty()) {
                 submissions.add(
-                        territoryOutboxRepository.authorise(brand, unitOfWork.user(), move.newAuthorisation(id)));
+                        outbox.add(brand.organisation(), brand.id(), "authorise", unitOfWork.user(), List.of(move.newAuthorisation(id))));
             }
             store(brand, List.of(move.row(id, pending))).ifPresent(submissions::add);
         }
@@ -170,7 +185,7 @@ public class TerritoryService {
 
     /** Returns the row of their notes in the outbox. */
     private Optional<Long> store(Party brand, List<TerritoryDecision> added) {
-        Optional<TerritoryOutboxRepository.Anchor> anchor = territoryOutboxRepository.anchor(brand, added);
+        Optional<Anchor> anchor = anchor(brand, added);
         long now = unitOfWork.now();
         List<TerritoryRepository.NewRow> stored = new ArrayList<>();
         for (TerritoryDecision row : added) {
@@ -180,7 +195,7 @@ public class TerritoryService {
                     anchor.map(noted -> noted.commitments().get(stored.size())).orElse("")));
         }
         rows.add(stored, unitOfWork.user().accountId(), now);
-        return anchor.map(TerritoryOutboxRepository.Anchor::submission);
+        return anchor.map(Anchor::submission);
     }
 
     /** A partner's territories, the latest first. Empty unless it is a partner of the signed-in brand, or the signed-in partner itself. */
@@ -189,7 +204,7 @@ public class TerritoryService {
         return brandOf(party)
                 .map(brand -> databases.readOnly(
                         brand,
-                        () -> PartnerTerritory.of(territoryOutboxRepository.authorisationsOf(party), rows.of(party))))
+                        () -> PartnerTerritory.of(readModelQueries.authorisationsOf(party), rows.of(party))))
                 .map(territory -> territory.periods().stream()
                         .sorted(Comparator.comparingLong(TerritoryPeriod::from).reversed())
                         .toList());
@@ -206,5 +221,35 @@ public class TerritoryService {
                 .filter(found ->
                         found.organisation().equals(self) && !found.tenant().equals(self))
                 .map(Party::tenant);
+    }
+
+    /** @param commitments one for each territory, in their order */
+    private record Anchor(List<String> commitments, long submission) {}
+
+    /** Empty before rules 4. The note is a decision of its own, because a brand's own key signs nothing that its browser cannot show. */
+    private Optional<Anchor> anchor(Party brand, List<TerritoryDecision> decisions) {
+        if (!rules.haveNotes()) {
+            return Optional.empty();
+        }
+        List<CommitmentOpening> openings = decisions.stream()
+                .map(row -> commitmentFactory.commitTo(CanonicalJson.EMPTY
+                        .with("areas", row.areas().stream().sorted().toList())
+                        .with("auth", row.authorisation())
+                        .with("from", row.from())
+                        .with("replaces", row.replaces().stream().sorted().toList())
+                        .with("t", "territory")
+                        .with("to", row.party())))
+                .toList();
+        commitmentOpeningRepository.insertMissing(openings);
+        List<String> noted =
+                openings.stream().map(CommitmentOpening::commitment).toList();
+        return Optional.of(new Anchor(
+                noted,
+                outbox.addAgain(
+                        brand.organisation(),
+                        brand.id(),
+                        noted.stream()
+                                .<Statement>map(DocumentCommitmentStatement::new)
+                                .toList())));
     }
 }

@@ -30,7 +30,7 @@ class PartnerDirectoryWriter {
     private final OrganisationDirectory organisationDirectory;
     private final PartnerRepository partners;
     private final ListedPartnerRepository listed;
-    private final AdmissionOutboxRepository admissionOutboxRepository;
+    private final PartnerAdmissionWriter partnerAdmissionWriter;
     private final TerritoryService territories;
 
     @Inject
@@ -39,13 +39,13 @@ class PartnerDirectoryWriter {
             OrganisationDirectory organisationDirectory,
             PartnerRepository partners,
             ListedPartnerRepository listed,
-            AdmissionOutboxRepository admissionOutboxRepository,
+            PartnerAdmissionWriter partnerAdmissionWriter,
             TerritoryService territories) {
         this.unitOfWork = unitOfWork;
         this.organisationDirectory = organisationDirectory;
         this.partners = partners;
         this.listed = listed;
-        this.admissionOutboxRepository = admissionOutboxRepository;
+        this.partnerAdmissionWriter = partnerAdmissionWriter;
         this.territories = territories;
     }
 
@@ -94,7 +94,7 @@ class PartnerDirectoryWriter {
         // directory
         keys.putAll(unitOfWork.inDatabaseOf(brand.organisation(), () -> prepare(brand, change)));
         return unitOfWork.inTransaction(
-                () -> run.portion(() -> stored(change, admissionOutboxRepository.write(patron, change, keys))));
+                () -> run.portion(() -> stored(change, partnerAdmissionWriter.write(patron, change, keys))));
     }
 
     private SaveResult writeOfBrand(
@@ -115,7 +115,7 @@ class PartnerDirectoryWriter {
                 unitOfWork.now());
         Map<String, PartnerFirstKey> keys = new HashMap<>(ofOrganisations);
         keys.putAll(prepare(brand.party(), change));
-        return stored(change, admissionOutboxRepository.write(brand, change, keys));
+        return stored(change, partnerAdmissionWriter.write(brand, change, keys));
     }
 
     /** Stores what the brand's database must have before the entries, and returns the keys of the listed partners. */

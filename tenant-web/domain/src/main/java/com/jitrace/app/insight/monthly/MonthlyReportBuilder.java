@@ -12,7 +12,7 @@ import com.jitrace.app.insight.monthly.MonthlyReport.PlaceScans;
 import com.jitrace.app.insight.monthly.MonthlyReport.Scans;
 import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import com.jitrace.app.organisation.partner.PartnerLookup;
-import com.jitrace.app.organisation.site.SiteQueries;
+import com.jitrace.app.organisation.site.SiteFinder;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -46,9 +46,9 @@ class MonthlyReportBuilder {
     private final ReadModelQueries readModelQueries;
     private final ProjectionProgress progress;
     private final Clock clock;
-    private final MonthChannelQueries.Factory monthChannelQueriesFactory;
-    private final MonthlyReportQueries.Factory monthQueriesFactory;
-    private final SiteQueries siteQueries;
+    private final MonthChannelReader.Factory monthChannelQueriesFactory;
+    private final MonthlyReportReader.Factory monthQueriesFactory;
+    private final SiteFinder siteFinder;
     private final ProductRepository productRepository;
 
     @Inject
@@ -59,9 +59,9 @@ class MonthlyReportBuilder {
             ReadModelQueries readModelQueries,
             ProjectionProgress progress,
             Clock clock,
-            MonthChannelQueries.Factory monthChannelQueriesFactory,
-            MonthlyReportQueries.Factory monthQueriesFactory,
-            SiteQueries siteQueries,
+            MonthChannelReader.Factory monthChannelQueriesFactory,
+            MonthlyReportReader.Factory monthQueriesFactory,
+            SiteFinder siteFinder,
             ProductRepository productRepository) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
@@ -71,12 +71,12 @@ class MonthlyReportBuilder {
         this.clock = clock;
         this.monthChannelQueriesFactory = monthChannelQueriesFactory;
         this.monthQueriesFactory = monthQueriesFactory;
-        this.siteQueries = siteQueries;
+        this.siteFinder = siteFinder;
         this.productRepository = productRepository;
     }
 
     YearMonth thisMonth(OrganisationId brand) {
-        return YearMonth.from(clock.instant().atZone(databases.readOnly(brand, siteQueries::zone)));
+        return YearMonth.from(clock.instant().atZone(databases.readOnly(brand, siteFinder::zone)));
     }
 
     /** False while the read model is being rebuilt. */
@@ -91,10 +91,10 @@ class MonthlyReportBuilder {
                 .collect(Collectors.toMap(PartnerDirectoryEntry::party, PartnerDirectoryEntry::name));
         boolean complete = month.isBefore(thisMonth(brand));
         return databases.inTransaction(brand, () -> {
-            ZoneId zone = siteQueries.zone();
-            MonthlyReportQueries queries = monthQueriesFactory.create(month, zone);
-            MonthlyReportQueries.MonthSums now = queries.sums(0);
-            MonthlyReportQueries.MonthSums before = queries.sums(1);
+            ZoneId zone = siteFinder.zone();
+            MonthlyReportReader queries = monthQueriesFactory.create(month, zone);
+            MonthlyReportReader.MonthSums now = queries.sums(0);
+            MonthlyReportReader.MonthSums before = queries.sums(1);
             Map<String, String> countries = Stream.of(now, before)
                     .flatMap(sums -> sums.markets().keySet().stream())
                     .distinct()
@@ -124,8 +124,8 @@ class MonthlyReportBuilder {
     }
 
     private static MonthlyReport.Channels channels(
-            MonthChannelQueries.ChannelSums now,
-            MonthChannelQueries.ChannelSums before,
+            MonthChannelReader.ChannelSums now,
+            MonthChannelReader.ChannelSums before,
             Map<String, String> partnerNames,
             Texts text) {
         return new MonthlyReport.Channels(

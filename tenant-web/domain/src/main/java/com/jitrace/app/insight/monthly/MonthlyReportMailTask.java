@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.mail.MailContent;
 import com.jitrace.app.organisation.mail.MailQueue;
 import com.jitrace.app.organisation.mail.MailRecipient;
-import com.jitrace.app.organisation.site.SiteQueries;
+import com.jitrace.app.organisation.site.SiteFinder;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -42,7 +42,7 @@ class MonthlyReportMailTask implements ScheduledTask {
     private final Clock clock;
     private final MailedMonthlyReportRepository mailedMonthlyReportRepository;
     private final AccountMailSettingsRepository accountMailSettingsRepository;
-    private final SiteQueries siteQueries;
+    private final SiteFinder siteFinder;
 
     @Inject
     MonthlyReportMailTask(
@@ -54,7 +54,7 @@ class MonthlyReportMailTask implements ScheduledTask {
             Clock clock,
             MailedMonthlyReportRepository mailedMonthlyReportRepository,
             AccountMailSettingsRepository accountMailSettingsRepository,
-            SiteQueries siteQueries) {
+            SiteFinder siteFinder) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.monthlyReportBuilder = monthlyReportBuilder;
@@ -63,7 +63,7 @@ class MonthlyReportMailTask implements ScheduledTask {
         this.clock = clock;
         this.mailedMonthlyReportRepository = mailedMonthlyReportRepository;
         this.accountMailSettingsRepository = accountMailSettingsRepository;
-        this.siteQueries = siteQueries;
+        this.siteFinder = siteFinder;
     }
 
     @Override
@@ -74,13 +74,13 @@ class MonthlyReportMailTask implements ScheduledTask {
             return look -> NEVER;
         }
         return look -> {
-            ZoneId zone = siteQueries.zone();
+            ZoneId zone = siteFinder.zone();
             YearMonth next = mailedMonthlyReportRepository
                     .latest()
                     .map(mailed -> mailed.plusMonths(1))
                     .orElseGet(() -> YearMonth.from(
                             Instant.ofEpochMilli(brand.get().createdAt()).atZone(zone)));
-            return MonthlyReportQueries.start(next.plusMonths(1), zone) + AFTER_MIDNIGHT.toMillis();
+            return MonthlyReportReader.start(next.plusMonths(1), zone) + AFTER_MIDNIGHT.toMillis();
         };
     }
 

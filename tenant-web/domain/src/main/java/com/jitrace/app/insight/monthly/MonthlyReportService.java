@@ -5,7 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.organisation.site.SiteQueries;
+import com.jitrace.app.organisation.site.SiteFinder;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -39,7 +39,7 @@ public class MonthlyReportService {
     private final UnitOfWork unitOfWork;
     private final MonthlyReportBuilder monthlyReportBuilder;
     private final OrganisationDirectory organisationDirectory;
-    private final SiteQueries siteQueries;
+    private final SiteFinder siteFinder;
 
     @Inject
     MonthlyReportService(
@@ -47,7 +47,7 @@ public class MonthlyReportService {
             MonthlyReportBuilder monthlyReportBuilder,
             OrganisationDirectory organisationDirectory,
             Clock clock,
-            SiteQueries siteQueries) {
+            SiteFinder siteFinder) {
         kept = Caffeine.newBuilder()
                 .maximumWeight(KEPT_LINES_MAX)
                 .weigher((Edition edition, MonthlyReport report) -> lines(report))
@@ -58,7 +58,7 @@ public class MonthlyReportService {
         this.unitOfWork = unitOfWork;
         this.monthlyReportBuilder = monthlyReportBuilder;
         this.organisationDirectory = organisationDirectory;
-        this.siteQueries = siteQueries;
+        this.siteFinder = siteFinder;
     }
 
     /** The months that have a report, from the present one backwards. */
@@ -73,8 +73,8 @@ public class MonthlyReportService {
     public MonthlyReport read(String named, Texts text) {
         OrganisationId brand = unitOfWork.user().organisation();
         List<YearMonth> months = choices();
-        ZoneId zone = unitOfWork.inTransaction(siteQueries::zone);
-        long start = MonthlyReportQueries.start(months.getFirst(), zone);
+        ZoneId zone = unitOfWork.inTransaction(siteFinder::zone);
+        long start = MonthlyReportReader.start(months.getFirst(), zone);
         YearMonth usual =
                 months.get(organisationDirectory.find(brand).orElseThrow().createdAt() < start ? 1 : 0);
         YearMonth month = months.stream()

@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.feature.UsedFeatureQueries;
 import com.jitrace.app.organisation.site.Site;
-import com.jitrace.app.organisation.site.SiteQueries;
+import com.jitrace.app.organisation.site.SiteFinder;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -54,7 +54,7 @@ public class OrganisationFeaturesInUseQueries {
             COALESCE((SELECT zone FROM console_zone WHERE zone <> ''), 'UTC') AS zone, EXISTS (SELECT 1 FROM shop_order) AS orders, ? AS releases""";
 
     private final Databases databases;
-    private final SiteQueries siteQueries;
+    private final SiteFinder siteFinder;
     private final CurrentUser user;
     private @Nullable Profile profile;
     private final UsedFeatureQueries usedFeatureQueries;
@@ -64,14 +64,14 @@ public class OrganisationFeaturesInUseQueries {
     @Inject
     OrganisationFeaturesInUseQueries(
             Databases databases,
-            SiteQueries siteQueries,
+            SiteFinder siteFinder,
             CurrentUser user,
             UsedFeatureQueries usedFeatureQueries,
             Session session,
             OrganisationRepository organisationRepository) {
         this.usedFeatureQueries = usedFeatureQueries;
         this.databases = databases;
-        this.siteQueries = siteQueries;
+        this.siteFinder = siteFinder;
         this.user = user;
         this.session = session;
         this.organisationRepository = organisationRepository;
@@ -103,7 +103,7 @@ public class OrganisationFeaturesInUseQueries {
             profile = new Profile(
                     read.parts(),
                     read.admits(),
-                    read.shop() && siteQueries.of(who).filter(Site::sells).isPresent(),
+                    read.shop() && siteFinder.of(who).filter(Site::sells).isPresent(),
                     read.orders(),
                     !who.has(Role.BRAND_ADMIN)
                             || databases.readOnlyControl(

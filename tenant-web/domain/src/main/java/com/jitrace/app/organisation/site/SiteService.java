@@ -23,7 +23,7 @@ public class SiteService {
     static final int SITES_MAX = 10_000;
 
     private final UnitOfWork unitOfWork;
-    private final SiteQueries siteQueries;
+    private final SiteFinder siteFinder;
     private final PartnerLookup partnerLookup;
     private final EventPublisher eventPublisher;
     private final TimeZoneSettingRepository timeZoneSettingRepository;
@@ -32,13 +32,13 @@ public class SiteService {
     @Inject
     SiteService(
             UnitOfWork unitOfWork,
-            SiteQueries siteQueries,
+            SiteFinder siteFinder,
             PartnerLookup partnerLookup,
             EventPublisher eventPublisher,
             TimeZoneSettingRepository timeZoneSettingRepository,
             SiteRepository siteRepository) {
         this.unitOfWork = unitOfWork;
-        this.siteQueries = siteQueries;
+        this.siteFinder = siteFinder;
         this.partnerLookup = partnerLookup;
         this.eventPublisher = eventPublisher;
         this.timeZoneSettingRepository = timeZoneSettingRepository;
@@ -48,7 +48,7 @@ public class SiteService {
     /** By name. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.AUDITOR})
     public List<Site> all() {
-        return siteQueries.all(unitOfWork.user().organisation());
+        return siteFinder.all(unitOfWork.user().organisation());
     }
 
     /**

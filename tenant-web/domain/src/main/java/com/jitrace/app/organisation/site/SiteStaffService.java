@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 public class SiteStaffService {
     private final UnitOfWork unitOfWork;
     private final TeamService teamService;
-    private final SiteQueries siteQueries;
+    private final SiteFinder siteFinder;
     private final SecurityLog log;
     private final SiteRepository siteRepository;
 
@@ -28,12 +28,12 @@ public class SiteStaffService {
     SiteStaffService(
             UnitOfWork unitOfWork,
             TeamService teamService,
-            SiteQueries siteQueries,
+            SiteFinder siteFinder,
             SecurityLog log,
             SiteRepository siteRepository) {
         this.unitOfWork = unitOfWork;
         this.teamService = teamService;
-        this.siteQueries = siteQueries;
+        this.siteFinder = siteFinder;
         this.log = log;
         this.siteRepository = siteRepository;
     }
@@ -66,7 +66,7 @@ public class SiteStaffService {
         SignedInUser admin = teamService.leader();
         Optional<TeamService.Member> member =
                 active().stream().filter(one -> one.id().equals(account)).findFirst();
-        Optional<Site> found = siteQueries.open(admin.organisation(), site);
+        Optional<Site> found = siteFinder.open(admin.organisation(), site);
         if (member.isEmpty() || (found.isEmpty() && !site.isEmpty())) {
             return false;
         }

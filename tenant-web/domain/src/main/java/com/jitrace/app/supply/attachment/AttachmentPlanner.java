@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 class AttachmentPlanner {
     private final UnitOfWork unitOfWork;
     private final AccessCheckedCodeResolver accessCheckedCodeResolver;
-    private final AttachmentSubjectQueries attachmentSubjectQueries;
+    private final AttachmentSubjectReader attachmentSubjectReader;
     private final ChainRulesVersion rules;
     private final MediaFileQueries mediaFileQueries;
     private final AttachmentRepository attachmentRepository;
@@ -34,13 +34,13 @@ class AttachmentPlanner {
     AttachmentPlanner(
             UnitOfWork unitOfWork,
             AccessCheckedCodeResolver accessCheckedCodeResolver,
-            AttachmentSubjectQueries attachmentSubjectQueries,
+            AttachmentSubjectReader attachmentSubjectReader,
             ChainRulesVersion rules,
             MediaFileQueries mediaFileQueries,
             AttachmentRepository attachmentRepository) {
         this.unitOfWork = unitOfWork;
         this.accessCheckedCodeResolver = accessCheckedCodeResolver;
-        this.attachmentSubjectQueries = attachmentSubjectQueries;
+        this.attachmentSubjectReader = attachmentSubjectReader;
         this.rules = rules;
         this.mediaFileQueries = mediaFileQueries;
         this.attachmentRepository = attachmentRepository;
@@ -60,7 +60,7 @@ class AttachmentPlanner {
                         .map(MediaFile::hash)
                         .collect(Collectors.toSet()));
         return unitOfWork.readDatabaseOf(scope.brand(), () -> {
-            AttachmentSubjectFinder finder = new AttachmentSubjectFinder(scope, items, attachmentSubjectQueries);
+            AttachmentSubjectFinder finder = new AttachmentSubjectFinder(scope, items, attachmentSubjectReader);
             List<FileAttachment> known = attachmentRepository.ofFiles(uploaded);
             // only the brand may bring back what it withdrew
             Map<String, List<FileAttachment>> barred = known.stream()

@@ -27,8 +27,8 @@ public class AttachmentReader {
 
     private final UnitOfWork unitOfWork;
     private final AttachmentAccess access;
-    private final ItemAttachedFileQueries itemAttachedFileQueries;
-    private final AttachmentSubjectQueries attachmentSubjectQueries;
+    private final ItemAttachedFileReader itemAttachedFileReader;
+    private final AttachmentSubjectReader attachmentSubjectReader;
     private final CodeBatchIssuerRepository codeBatchIssuerRepository;
     private final AttachmentRepository attachmentRepository;
 
@@ -36,14 +36,14 @@ public class AttachmentReader {
     AttachmentReader(
             UnitOfWork unitOfWork,
             AttachmentAccess access,
-            ItemAttachedFileQueries itemAttachedFileQueries,
-            AttachmentSubjectQueries attachmentSubjectQueries,
+            ItemAttachedFileReader itemAttachedFileReader,
+            AttachmentSubjectReader attachmentSubjectReader,
             CodeBatchIssuerRepository codeBatchIssuerRepository,
             AttachmentRepository attachmentRepository) {
         this.unitOfWork = unitOfWork;
         this.access = access;
-        this.itemAttachedFileQueries = itemAttachedFileQueries;
-        this.attachmentSubjectQueries = attachmentSubjectQueries;
+        this.itemAttachedFileReader = itemAttachedFileReader;
+        this.attachmentSubjectReader = attachmentSubjectReader;
         this.codeBatchIssuerRepository = codeBatchIssuerRepository;
         this.attachmentRepository = attachmentRepository;
     }
@@ -75,17 +75,17 @@ public class AttachmentReader {
     /** Another party's item does not tell a partner its lot or heat. */
     private List<FileAttachment> visible(AttachmentTargetBrand scope, String ref, ItemStateRun.Span items) {
         if (!scope.isOwn()
-                && attachmentSubjectQueries
+                && attachmentSubjectReader
                         .madeBy(scope.party().id(), ref, List.of(items))
                         .isEmpty()) {
             return List.of();
         }
-        return itemAttachedFileQueries
+        return itemAttachedFileReader
                 .attachments(
                         ref,
                         items,
-                        itemAttachedFileQueries.records(ref, items),
-                        attachmentSubjectQueries.lotsOf(ref, items))
+                        itemAttachedFileReader.records(ref, items),
+                        attachmentSubjectReader.lotsOf(ref, items))
                 .stream()
                 .filter(one ->
                         scope.isOwn() || one.author().equals(scope.party().id()))
@@ -104,10 +104,10 @@ public class AttachmentReader {
     private List<ItemFile> held(
             AttachmentTargetBrand scope, String ref, ItemStateRun.Span item, List<StoredPartRecord> records) {
         return Stream.concat(
-                        itemAttachedFileQueries.held(records).stream()
+                        itemAttachedFileReader.held(records).stream()
                                 .map(hash -> new ItemFile(BilingualText.of("part.conformity"), hash)),
-                        itemAttachedFileQueries
-                                .attachments(ref, item, records, attachmentSubjectQueries.lotsOf(ref, item))
+                        itemAttachedFileReader
+                                .attachments(ref, item, records, attachmentSubjectReader.lotsOf(ref, item))
                                 .stream()
                                 .map(one -> new ItemFile(scope.kinds().label(one.kind()), one.file())))
                 .distinct()
@@ -119,7 +119,7 @@ public class AttachmentReader {
     public Map<String, String> makers() {
         return access.find("")
                 .filter(AttachmentTargetBrand::isOwn)
-                .map(scope -> unitOfWork.readDatabaseOf(scope.brand(), () -> attachmentSubjectQueries.makers(scope)))
+                .map(scope -> unitOfWork.readDatabaseOf(scope.brand(), () -> attachmentSubjectReader.makers(scope)))
                 .orElse(Map.of());
     }
 
@@ -130,7 +130,7 @@ public class AttachmentReader {
     private List<AttachmentRow> rows(AttachmentTargetBrand scope, List<FileAttachment> attachments) {
         Map<String, String> names = new HashMap<>();
         UnaryOperator<String> name =
-                party -> names.computeIfAbsent(party, first -> attachmentSubjectQueries.name(scope, party));
+                party -> names.computeIfAbsent(party, first -> attachmentSubjectReader.name(scope, party));
         return attachments.stream()
                 .map(one -> new AttachmentRow(
                         one,
@@ -138,7 +138,7 @@ public class AttachmentReader {
                         name.apply(one.author()),
                         one.subject() instanceof AttachmentSubject.Heat heat ? name.apply(heat.maker()) : "",
                         one.subject() instanceof AttachmentSubject.ProductionLot lot
-                                ? attachmentSubjectQueries.label(lot)
+                                ? attachmentSubjectReader.label(lot)
                                 : ""))
                 .toList();
     }

@@ -41,7 +41,7 @@ final class AttachmentSubjectFinder {
 
     private final AttachmentTargetBrand scope;
     private final Map<String, IssuedItem> items;
-    private final AttachmentSubjectQueries attachmentSubjectQueries;
+    private final AttachmentSubjectReader attachmentSubjectReader;
     private final Map<String, BitSet> madeByPartner = new HashMap<>();
     private final Map<String, List<ProductionLot>> lotsByLabel = new HashMap<>();
     private final List<CertifiedAuthorisation> authorisations;
@@ -51,13 +51,13 @@ final class AttachmentSubjectFinder {
     AttachmentSubjectFinder(
             AttachmentTargetBrand scope,
             Map<String, IssuedItem> items,
-            AttachmentSubjectQueries attachmentSubjectQueries) {
+            AttachmentSubjectReader attachmentSubjectReader) {
         this.scope = scope;
         this.items = items;
-        this.attachmentSubjectQueries = attachmentSubjectQueries;
+        this.attachmentSubjectReader = attachmentSubjectReader;
         this.authorisations = scope.isOwn()
                 ? List.of()
-                : attachmentSubjectQueries.authorisationsToMake(scope.party().id());
+                : attachmentSubjectReader.authorisationsToMake(scope.party().id());
     }
 
     List<AttachmentSubject> find(AttachmentRequest request) throws NotFound {
@@ -119,13 +119,13 @@ final class AttachmentSubjectFinder {
                 .sorted()
                 .map(index -> new ItemStateRun.Span(index, index))
                 .toList();
-        return attachmentSubjectQueries.madeBy(scope.party().id(), ref, named);
+        return attachmentSubjectReader.madeBy(scope.party().id(), ref, named);
     }
 
     private AttachmentSubject lot(String label, String gtin) throws NotFound {
         List<ProductionLot> lots =
-                lotsByLabel.computeIfAbsent(label, first -> attachmentSubjectQueries.lots(label)).stream()
-                        .filter(lot -> gtin.isEmpty() || attachmentSubjectQueries.hasGtin(lot, gtin))
+                lotsByLabel.computeIfAbsent(label, first -> attachmentSubjectReader.lots(label)).stream()
+                        .filter(lot -> gtin.isEmpty() || attachmentSubjectReader.hasGtin(lot, gtin))
                         .filter(lot -> scope.isOwn()
                                 || authorisations.stream()
                                         .anyMatch(one -> one.acts().contains(AuthorisableAct.RELEASE.written())
@@ -153,10 +153,10 @@ final class AttachmentSubjectFinder {
     /** Without a supplier, the one whose records name this heat. */
     private String maker(String number, String supplier) throws NotFound {
         if (makers == null) {
-            makers = attachmentSubjectQueries.makers(scope);
+            makers = attachmentSubjectReader.makers(scope);
         }
         List<String> fitting = supplier.isEmpty()
-                ? attachmentSubjectQueries.makersOfHeat(number)
+                ? attachmentSubjectReader.makersOfHeat(number)
                 : makers.entrySet().stream()
                         .filter(one -> one.getKey().equals(supplier)
                                 || LotRepository.tidy(one.getValue()).equalsIgnoreCase(LotRepository.tidy(supplier)))

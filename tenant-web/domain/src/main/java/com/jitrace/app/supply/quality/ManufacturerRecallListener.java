@@ -1,5 +1,9 @@
 package com.jitrace.app.supply.quality;
 
+import java.util.List;
+import jakarta.enterprise.context.Dependent;
+import com.jitrace.app.supply.recall.RecallQueries;
+import com.jitrace.app.supply.part.SupplierCodeBatchRepository;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -20,22 +24,18 @@ class ManufacturerRecallListener implements DomainEventListener {
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final Projector projector;
-    private final ManufacturerRecallQueries manufacturerRecallQueries;
+    private final SupplierCodeBatchRepository supplierCodeBatchRepository;
+    private final RecallQueries recallQueries;
     private final StandInOriginService standInOriginService;
     private final SupplyConsentRequestService supplyConsentRequestService;
 
     @Inject
-    ManufacturerRecallListener(
-            Databases databases,
-            OrganisationDirectory organisationDirectory,
-            Projector projector,
-            ManufacturerRecallQueries manufacturerRecallQueries,
-            StandInOriginService standInOriginService,
-            SupplyConsentRequestService supplyConsentRequestService) {
+    ManufacturerRecallListener(Databases databases, OrganisationDirectory organisationDirectory, Projector projector, SupplierCodeBatchRepository supplierCodeBatchRepository, RecallQueries recallQueries, StandInOriginService standInOriginService, SupplyConsentRequestService supplyConsentRequestService) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.projector = projector;
-        this.manufacturerRecallQueries = manufacturerRecallQueries;
+        this.supplierCodeBatchRepository = supplierCodeBatchRepository;
+        this.recallQueries = recallQueries;
         this.standInOriginService = standInOriginService;
         this.supplyConsentRequestService = supplyConsentRequestService;
     }
@@ -60,7 +60,7 @@ class ManufacturerRecallListener implements DomainEventListener {
             // a read model that is being rebuilt would not have the recall
             projector.follow(customer);
             for (RecallCoverage recall :
-                    databases.readOnly(customer, () -> manufacturerRecallQueries.publishedAt(entry.blockTime()))) {
+                    databases.readOnly(customer, () -> publishedAt(entry.blockTime()))) {
                 recall.items()
                         .forEach((ref, items) -> standInOriginService
                                 .originalsOf(ref, items)
@@ -72,5 +72,12 @@ class ManufacturerRecallListener implements DomainEventListener {
             }
         }
         return Result.DONE;
+    }
+
+    /** Returns the manufacturer's recalls of this time that are in force; none if it has never taken another brand's goods. */
+    private List<RecallCoverage> publishedAt(long blockTime) {
+        return supplierCodeBatchRepository.hasStandIns()
+                ? recallQueries.coverages(flag -> flag.blockTime() == blockTime)
+                : List.of();
     }
 }

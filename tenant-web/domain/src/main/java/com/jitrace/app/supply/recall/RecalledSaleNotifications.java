@@ -25,14 +25,14 @@ class RecalledSaleNotifications {
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final Projector projector;
-    private final RecalledSaleQueries queries;
+    private final RecalledSaleFinder queries;
 
     @Inject
     RecalledSaleNotifications(
             Databases databases,
             OrganisationDirectory organisationDirectory,
             Projector projector,
-            RecalledSaleQueries queries) {
+            RecalledSaleFinder queries) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.projector = projector;

@@ -21,14 +21,14 @@ public class RecalledSaleService {
     private final UnitOfWork unitOfWork;
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
-    private final RecalledSaleQueries queries;
+    private final RecalledSaleFinder queries;
 
     @Inject
     RecalledSaleService(
             UnitOfWork unitOfWork,
             Databases databases,
             OrganisationDirectory organisationDirectory,
-            RecalledSaleQueries queries) {
+            RecalledSaleFinder queries) {
         this.unitOfWork = unitOfWork;
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;

@@ -1,5 +1,14 @@
 package com.jitrace.app.supply.registration;
 
+import jakarta.enterprise.context.Dependent;
+import com.jitrace.app.supply.part.SupplierCodeBatchRepository;
+import com.jitrace.app.supply.part.AllotmentLookup;
+import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.goods.code.QuotaReservation;
+import com.jitrace.app.goods.code.CodeOrderService;
+import com.jitrace.app.goods.code.CodeIssueJob;
+import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.adoption.SupplierLabelAdopter;
 import com.jitrace.app.goods.code.BatchRefGenerator;
 import com.jitrace.app.goods.outcome.MovementRefusal;
@@ -13,17 +22,21 @@ import java.util.List;
 @ApplicationScoped
 class SupplierSheetCodeIssuer {
     private final UnitOfWork unitOfWork;
-    private final SupplierSheetCodeBatchRepository supplierSheetCodeBatchRepository;
+    private final QuotaReservation reserving;
+    private final CodeIssueJob codeIssueJob;
+    private final AllotmentLookup allotmentLookup;
+    private final CodeBatchRepository codeBatchRepository;
+    private final SupplierCodeBatchRepository supplierCodeBatchRepository;
     private final BatchRefGenerator batchRefGenerator;
     private final SupplierLabelAdopter supplierLabelAdopter;
 
     @Inject
-    SupplierSheetCodeIssuer(
-            UnitOfWork unitOfWork,
-            SupplierSheetCodeBatchRepository supplierSheetCodeBatchRepository,
-            BatchRefGenerator batchRefGenerator,
-            SupplierLabelAdopter supplierLabelAdopter) {
-        this.supplierSheetCodeBatchRepository = supplierSheetCodeBatchRepository;
+    SupplierSheetCodeIssuer(UnitOfWork unitOfWork, QuotaReservation reserving, CodeIssueJob codeIssueJob, AllotmentLookup allotmentLookup, CodeBatchRepository codeBatchRepository, SupplierCodeBatchRepository supplierCodeBatchRepository, BatchRefGenerator batchRefGenerator, SupplierLabelAdopter supplierLabelAdopter) {
+        this.reserving = reserving;
+        this.codeIssueJob = codeIssueJob;
+        this.allotmentLookup = allotmentLookup;
+        this.codeBatchRepository = codeBatchRepository;
+        this.supplierCodeBatchRepository = supplierCodeBatchRepository;
         this.unitOfWork = unitOfWork;
         this.batchRefGenerator = batchRefGenerator;
         this.supplierLabelAdopter = supplierLabelAdopter;
@@ -39,12 +52,43 @@ class SupplierSheetCodeIssuer {
 
     /** It must be the transaction's first read. */
     void lock() {
-        supplierSheetCodeBatchRepository.lock();
+        allotmentLookup.lock();
     }
 
     /** Returns the submission. */
     long issue(SupplierSheetPlan plan, String ref) {
-        return supplierSheetCodeBatchRepository.add(unitOfWork.user(), plan, ref, unitOfWork.now());
+        SignedInUser who = unitOfWork.user();
+        SupplierSheetTarget target = plan.target();
+        long left = allotmentLookup.left(target.allotment());
+        if (plan.pieces() > left) {
+            throw refused("sheet.over-grant", left);
+        } else if (target.allotment().hasMarks()) {
+            List<String> marks = plan.added().stream()
+                    .flatMap(row -> row.mark().stream())
+                    .map(PrintedSerial::text)
+                    .toList();
+            supplierLabelAdopter
+                    .adopt(
+                            who,
+                            target.part(),
+                            "",
+                            new SupplierLabelAdopter.ForeignLabels(
+                                    ref, target.part().gtin(), SupplierLabelAdopter.OF_MARKS, marks))
+                    .ifPresent(fault -> {
+                        throw refused(
+                                fault.why().key(), fault.why().arguments().toArray());
+                    });
+        } else if (reserving.reserveWithoutIssue(who, ref, target.part().id(), plan.pieces(), "")
+                instanceof CodeOrderService.NotOrdered not) {
+            throw refused(not.code(), not.argument());
+        } else {
+            codeIssueJob.send(
+                    who,
+                    ref,
+                    codeIssueJob.unissued(who.organisation(), ref).orElseThrow().tree());
+        }
+        supplierCodeBatchRepository.addDraw(target.allotment(), ref, plan.pieces(), who.accountId(), unitOfWork.now());
+        return codeBatchRepository.submission(ref);
     }
 
     static RefusalRollbackException refused(String key, Object... arguments) {

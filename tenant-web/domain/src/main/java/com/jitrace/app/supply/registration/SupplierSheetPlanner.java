@@ -6,7 +6,7 @@ import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.attachment.ItemAttachedFileQueries;
+import com.jitrace.app.supply.attachment.ItemAttachedFileReader;
 import com.jitrace.app.supply.part.PartMeasurementRecord;
 import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.table.FieldFault;
@@ -24,20 +24,20 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 class SupplierSheetPlanner {
     private final UnitOfWork unitOfWork;
-    private final SupplierSheetRecordQueries supplierSheetRecordQueries;
+    private final SupplierSheetRecordReader supplierSheetRecordReader;
     private final CodeLookup codeLookup;
-    private final ItemAttachedFileQueries itemAttachedFileQueries;
+    private final ItemAttachedFileReader itemAttachedFileReader;
 
     @Inject
     SupplierSheetPlanner(
             UnitOfWork unitOfWork,
-            SupplierSheetRecordQueries supplierSheetRecordQueries,
+            SupplierSheetRecordReader supplierSheetRecordReader,
             CodeLookup codeLookup,
-            ItemAttachedFileQueries itemAttachedFileQueries) {
-        this.supplierSheetRecordQueries = supplierSheetRecordQueries;
+            ItemAttachedFileReader itemAttachedFileReader) {
+        this.supplierSheetRecordReader = supplierSheetRecordReader;
         this.unitOfWork = unitOfWork;
         this.codeLookup = codeLookup;
-        this.itemAttachedFileQueries = itemAttachedFileQueries;
+        this.itemAttachedFileReader = itemAttachedFileReader;
     }
 
     SupplierSheetPlan plan(
@@ -50,9 +50,9 @@ class SupplierSheetPlanner {
         SupplierSheetPlan plan =
                 new SupplierSheetPlan(target, order, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         return unitOfWork.inTransaction(() -> {
-            Map<SupplierSheetRow.Key, StoredPartRecord> known = supplierSheetRecordQueries.known(target, rows);
+            Map<SupplierSheetRow.Key, StoredPartRecord> known = supplierSheetRecordReader.known(target, rows);
             Set<PrintedSerial> taken =
-                    supplierSheetRecordQueries.takenMarks(unitOfWork.user().organisation(), rows);
+                    supplierSheetRecordReader.takenMarks(unitOfWork.user().organisation(), rows);
             Set<String> knownSerials = known.keySet().stream()
                     .map(SupplierSheetRow.Key::serial)
                     .filter(serial -> !serial.isEmpty())
@@ -77,10 +77,10 @@ class SupplierSheetPlanner {
 
     private void planKnown(
             ImportFileCheck check, SupplierSheetPlan plan, SupplierSheetRow row, StoredPartRecord stored) {
-        PartMeasurementRecord before = supplierSheetRecordQueries.read(stored);
+        PartMeasurementRecord before = supplierSheetRecordReader.read(stored);
         String certificate = row.record().certificate();
         boolean sentBack = stored.entered().isPresent()
-                && !supplierSheetRecordQueries.sentBack(stored).isEmpty();
+                && !supplierSheetRecordReader.sentBack(stored).isEmpty();
         boolean same =
                 before.measured().equals(row.record().measured()) && row.pieces() == stored.last() - stored.first() + 1;
         if (!same && !sentBack) {
@@ -95,7 +95,7 @@ class SupplierSheetPlanner {
         }
         if (!certificate.isEmpty()
                 && !certificate.equals(before.certificate())
-                && !itemAttachedFileQueries.isAttached(certificate, stored)) {
+                && !itemAttachedFileReader.isAttached(certificate, stored)) {
             plan.certificates().add(new SupplierSheetPlan.LateCertificate(row, stored));
             change = change.with(SupplierSheetColumns.CERTIFICATE, row.fileName());
         }

@@ -1,5 +1,12 @@
 package com.jitrace.app.supply.registration;
 
+import jakarta.enterprise.context.Dependent;
+import com.jitrace.app.sync.outbox.OutboxRepository;
+import com.jitrace.app.supply.registration.SupplierSheetService.SheetState;
+import com.jitrace.app.supply.registration.SupplierSheetService.ListedSheet;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
+import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -35,17 +42,17 @@ public class SupplierSheetService {
     }
 
     private final UnitOfWork unitOfWork;
-    private final SupplierSheetQueries queries;
+    private final ProductRepository productRepository;
+    private final PartnershipRepository partnershipRepository;
+    private final OutboxRepository outboxRepository;
     private final SupplierSheetRepository sheets;
     private final PartLabelPrinter printer;
 
     @Inject
-    SupplierSheetService(
-            UnitOfWork unitOfWork,
-            SupplierSheetQueries queries,
-            SupplierSheetRepository sheets,
-            PartLabelPrinter printer) {
-        this.queries = queries;
+    SupplierSheetService(UnitOfWork unitOfWork, ProductRepository productRepository, PartnershipRepository partnershipRepository, OutboxRepository outboxRepository, SupplierSheetRepository sheets, PartLabelPrinter printer) {
+        this.productRepository = productRepository;
+        this.partnershipRepository = partnershipRepository;
+        this.outboxRepository = outboxRepository;
         this.unitOfWork = unitOfWork;
         this.sheets = sheets;
         this.printer = printer;
@@ -55,14 +62,27 @@ public class SupplierSheetService {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     public List<ListedSheet> list(int offset) {
         return unitOfWork.inTransaction(() ->
-                sheets.newest(offset, ROWS_MAX).stream().map(queries::listed).toList());
+                sheets.newest(offset, ROWS_MAX).stream().map(this::listed).toList());
     }
 
     /** One file of labels as PDF; empty unless the sheet has one that begins at this index. */
     public Optional<byte[]> labels(String ref, int first) {
         return unitOfWork
-                .inTransaction(() -> sheets.find(ref).map(queries::listed))
+                .inTransaction(() -> sheets.find(ref).map(this::listed))
                 .filter(listed -> listed.labelFiles().contains(first))
                 .map(listed -> printer.printOwn(ref, first, listed.part(), listed.supplier()));
+    }
+
+    private ListedSheet listed(SupplierSheet sheet) {
+        SheetState state = switch (outboxRepository.state(sheet.outboxId())) {
+            case FINAL -> sheet.isRegistered() ? SheetState.FINAL : SheetState.PENDING;
+            case REFUSED -> SheetState.REFUSED;
+            default -> SheetState.PENDING;
+        };
+        return new ListedSheet(
+                sheet,
+                partnershipRepository.nameOf(sheet.partyId()).orElse(""),
+                productRepository.find(sheet.productId()).map(Product::name).orElse(""),
+                state);
     }
 }

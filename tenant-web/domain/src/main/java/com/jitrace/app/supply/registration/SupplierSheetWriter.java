@@ -1,5 +1,15 @@
 package com.jitrace.app.supply.registration;
 
+import java.util.Optional;
+import java.util.Map;
+import jakarta.enterprise.context.Dependent;
+import com.jitrace.chain.entry.ShipStatement;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.AuthorisableAct;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RefusalRollbackException;
 import com.jitrace.app.organisation.event.EventPublisher;
@@ -19,21 +29,19 @@ import java.util.stream.Stream;
 class SupplierSheetWriter {
     private final UnitOfWork unitOfWork;
     private final OrganisationDirectory organisationDirectory;
-    private final SupplierSheetPartRepository supplierSheetPartRepository;
+    private final SupplierSheetRecordReader supplierSheetRecordReader;
+    private final PartRecordWriter partRecordWriter;
+    private final Outbox outbox;
     private final SupplierSheetCodeIssuer supplierSheetCodeIssuer;
     private final SupplierSheetRepository sheets;
     private final EventPublisher eventPublisher;
 
     @Inject
-    SupplierSheetWriter(
-            UnitOfWork unitOfWork,
-            OrganisationDirectory organisationDirectory,
-            SupplierSheetPartRepository supplierSheetPartRepository,
-            SupplierSheetCodeIssuer supplierSheetCodeIssuer,
-            SupplierSheetRepository sheets,
-            EventPublisher eventPublisher) {
+    SupplierSheetWriter(UnitOfWork unitOfWork, OrganisationDirectory organisationDirectory, SupplierSheetRecordReader supplierSheetRecordReader, PartRecordWriter partRecordWriter, Outbox outbox, SupplierSheetCodeIssuer supplierSheetCodeIssuer, SupplierSheetRepository sheets, EventPublisher eventPublisher) {
         this.organisationDirectory = organisationDirectory;
-        this.supplierSheetPartRepository = supplierSheetPartRepository;
+        this.supplierSheetRecordReader = supplierSheetRecordReader;
+        this.partRecordWriter = partRecordWriter;
+        this.outbox = outbox;
         this.unitOfWork = unitOfWork;
         this.supplierSheetCodeIssuer = supplierSheetCodeIssuer;
         this.sheets = sheets;
@@ -49,7 +57,7 @@ class SupplierSheetWriter {
                 supplierSheetCodeIssuer.lock();
                 return run.whole(() -> {
                     List<Long> submissions = new ArrayList<>(
-                            supplierSheetPartRepository.deliverAgain(unitOfWork.user(), brand, plan.deliveredAgain()));
+                            deliverAgain(unitOfWork.user(), brand, plan.deliveredAgain()));
                     if (!plan.added().isEmpty()) {
                         submissions.add(add(plan, ref, piecesMax));
                     }
@@ -75,7 +83,7 @@ class SupplierSheetWriter {
 
     private long add(SupplierSheetPlan plan, String ref, long piecesMax) {
         SupplierSheetTarget target = plan.target();
-        if (supplierSheetPartRepository.hasAny(plan)) {
+        if (isAnyStored(plan)) {
             throw SupplierSheetCodeIssuer.refused("sheet.meanwhile");
         } else if (!plan.order().isEmpty()
                 && sheets.piecesOfOrder(target.supplier(), target.part().id(), plan.order()) + plan.pieces()
@@ -83,7 +91,7 @@ class SupplierSheetWriter {
             throw SupplierSheetCodeIssuer.refused("sheet.over-order", piecesMax);
         }
         long issue = supplierSheetCodeIssuer.issue(plan, ref);
-        supplierSheetPartRepository.add(plan, ref, issue);
+        addRecords(plan, ref, issue);
         sheets.add(new SupplierSheet(
                 ref,
                 target.supplier(),
@@ -99,5 +107,42 @@ class SupplierSheetWriter {
             eventPublisher.publish(new SupplierSheetReceivedEvent(ref, target.supplierName(), plan.order()));
         }
         return issue;
+    }
+
+    /** Whether any part that the plan adds has been stored since it was made. */
+    private boolean isAnyStored(SupplierSheetPlan plan) {
+        Map<SupplierSheetRow.Key, StoredPartRecord> known =
+                supplierSheetRecordReader.known(plan.target(), plan.added());
+        return plan.added().stream().map(SupplierSheetRow::key).anyMatch(known::containsKey);
+    }
+
+    /** @param issue the submission of the batch, without which the records do not count */
+    private void addRecords(SupplierSheetPlan plan, String ref, long issue) {
+        List<PartRecordWriter.Draft> drafts = new ArrayList<>();
+        int first = 0;
+        for (SupplierSheetRow row : plan.added()) {
+            drafts.add(partRecordWriter.entered(
+                    row.record().about(ref, first, first + row.pieces() - 1),
+                    plan.target().specification(),
+                    plan.target().supplier(),
+                    plan.enteredBy()));
+            first += row.pieces();
+        }
+        partRecordWriter.keep(drafts, issue);
+    }
+
+    /** Puts parts that were sent back on their way to the gate again; their supplier has recorded no receipt. Returns the submissions. */
+    private List<Long> deliverAgain(SignedInUser who, String brandParty, List<StoredPartRecord> sentBack) {
+        return ItemListJoiner.portions(ItemListJoiner.joined(
+                        sentBack.stream().flatMap(one -> supplierSheetRecordReader.sentBack(one).stream())))
+                .stream()
+                .map(some -> outbox.add(
+                        who.organisation(),
+                        brandParty,
+                        AuthorisableAct.SHIP.written(),
+                        who,
+                        List.of(new ShipStatement(
+                                new EventGoods.Loose(some), brandParty, Optional.of(brandParty), EventDetails.none()))))
+                .toList();
     }
 }

@@ -1,5 +1,13 @@
 package com.jitrace.app.supply.trace;
 
+import java.util.stream.Stream;
+import java.util.Set;
+import jakarta.enterprise.context.Dependent;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.PartQueries;
+import com.jitrace.app.sync.readmodel.InstalledPartRange;
+import com.jitrace.app.supply.hold.PartHoldRepository;
+import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -22,6 +30,7 @@ import java.util.stream.IntStream;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
 public class HeldPartService {
     public static final int PARTS_MAX = 100_000;
+    private static final Set<String> NOT_IN_STORE = Set.of("", ItemState.ISSUED, ItemState.CANCELLED, ItemState.DESTROYED);
 
     /**
      * @param item like 7F3KQ/12
@@ -31,19 +40,18 @@ public class HeldPartService {
             String item, String product, Optional<PartSource> source, ItemStateCounts standing, String builtInto) {}
 
     private final UnitOfWork unitOfWork;
-    private final HeldPartQueries queries;
+    private final ReadModelQueries readModelQueries;
+    private final PartHoldRepository partHoldRepository;
+    private final PartQueries partQueries;
     private final PartSourceReader sources;
     private final ProductNameService productNameService;
     private final TraceStartResolver starts;
 
     @Inject
-    HeldPartService(
-            UnitOfWork unitOfWork,
-            HeldPartQueries queries,
-            PartSourceReader sources,
-            ProductNameService productNameService,
-            TraceStartResolver starts) {
-        this.queries = queries;
+    HeldPartService(UnitOfWork unitOfWork, ReadModelQueries readModelQueries, PartHoldRepository partHoldRepository, PartQueries partQueries, PartSourceReader sources, ProductNameService productNameService, TraceStartResolver starts) {
+        this.readModelQueries = readModelQueries;
+        this.partHoldRepository = partHoldRepository;
+        this.partQueries = partQueries;
         this.unitOfWork = unitOfWork;
         this.sources = sources;
         this.productNameService = productNameService;
@@ -52,7 +60,7 @@ public class HeldPartService {
 
     /** The query's text may be whatever starts a trace: a label, a serial number or a lot. */
     public ListRows<HeldPart> page(ListQuery query) {
-        ItemSet held = unitOfWork.inTransaction(queries::held);
+        ItemSet held = unitOfWork.inTransaction(this::held);
         ItemSet wanted = query.text().isBlank()
                 ? held
                 : starts.find(unitOfWork.user().organisation(), query.text())
@@ -72,13 +80,41 @@ public class HeldPartService {
         String product = productNameService.find(item.batch()).orElse("");
         Optional<PartSource> source = sources.read(item.batch(), one).stream().findFirst();
         return unitOfWork.inTransaction(() -> {
-            ItemState state = queries.state(item);
+            ItemState state = readModelQueries.state(item.batch(), item.index());
             return new HeldPart(
                     item.toString(),
                     product,
                     source,
                     ItemStateCounts.of(state, 1),
-                    state.status().equals(ItemState.CONSUMED) ? queries.around(item) : "");
+                    state.status().equals(ItemState.CONSUMED) ? around(item) : "");
         });
+    }
+
+    private ItemSet held() {
+        return ItemSet.of(
+                partHoldRepository.allInForce().stream().flatMap(this::items).toList());
+    }
+
+    private Stream<ItemSet.Stretch> items(PartHold.Target hold) {
+        if (hold.scope().equals(PartHold.LOT)) {
+            return partQueries.itemsOf(hold.target()).stream()
+                    .map(row -> new ItemSet.Stretch(row.ref(), row.run().span()));
+        }
+        return ItemStateRun.within(
+                        readModelQueries.runs(hold.target(), hold.first(), hold.last()), hold.first(), hold.last())
+                .stream()
+                .filter(run -> !NOT_IN_STORE.contains(run.state().status()))
+                .map(run -> new ItemSet.Stretch(hold.target(), run.span()));
+    }
+
+    /** The item that this one is built into, like 7F3KQ/12; or "". */
+    private String around(ItemReference item) {
+        return partQueries
+                .usesOf(item.batch(), new ItemStateRun.Span(item.index(), item.index()), Trace.NODES_MAX)
+                .stream()
+                .filter(InstalledPartRange::inside)
+                .map(use -> use.parentRef() + "/" + use.parentIndex())
+                .findFirst()
+                .orElse("");
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.consumer.verification.AuthorisedShopQueries;
+import com.jitrace.app.consumer.verification.AuthorisedShopFinder;
 import com.jitrace.app.consumer.verification.PackPageContent;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictWording;
@@ -29,14 +29,14 @@ public final class DetailsSection {
     private final VerdictWording wording;
     private final List<PackDescription> packs;
     private final boolean hasLegalLabel;
-    private final AuthorisedShopQueries.Shops shops;
+    private final AuthorisedShopFinder.Shops shops;
 
     DetailsSection(
             Verdict verdict,
             Texts text,
             VerdictWording wording,
             PackPageContent content,
-            AuthorisedShopQueries.Shops shops) {
+            AuthorisedShopFinder.Shops shops) {
         this.shops = shops;
         this.verdict = verdict;
         this.text = text;

@@ -2,7 +2,7 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.campaign.VoucherOffer;
 import com.jitrace.app.consumer.page.BrandContent;
-import com.jitrace.app.consumer.verification.AuthorisedShopQueries;
+import com.jitrace.app.consumer.verification.AuthorisedShopFinder;
 import com.jitrace.app.consumer.verification.SampleVerdicts;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.goods.catalogue.BrandPresentationService;
@@ -104,7 +104,7 @@ public class PreviewServlet extends HttpServlet {
                                 .look()
                                 .with(text(request, "colour"), text(request, "accent"), text(request, "order")),
                         words(request, who, reader),
-                        AuthorisedShopQueries.Shops.NONE,
+                        AuthorisedShopFinder.Shops.NONE,
                         false,
                         Optional.ofNullable(request.getParameter("voucher"))
                                 .map(asked -> VoucherOffer.sample(reader))));

@@ -4,7 +4,7 @@ import com.jitrace.app.exchange.route.IntegrationRoute;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.PartnerLookup;
-import com.jitrace.app.organisation.site.SiteQueries;
+import com.jitrace.app.organisation.site.SiteFinder;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.text.SpellingNormaliser;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -17,13 +17,13 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class DeliveryCustomerFinder {
     private final PartnerLookup partnerLookup;
-    private final SiteQueries siteQueries;
+    private final SiteFinder siteFinder;
     private final CurrentUser user;
 
     @Inject
-    DeliveryCustomerFinder(PartnerLookup partnerLookup, SiteQueries siteQueries, CurrentUser user) {
+    DeliveryCustomerFinder(PartnerLookup partnerLookup, SiteFinder siteFinder, CurrentUser user) {
         this.partnerLookup = partnerLookup;
-        this.siteQueries = siteQueries;
+        this.siteFinder = siteFinder;
         this.user = user;
     }
 
@@ -47,7 +47,7 @@ class DeliveryCustomerFinder {
 
     private List<String> called(String name, List<PartnerLookup.Addressee> receivers, OrganisationId brand) {
         String party =
-                name.matches("[0-9]{13}") ? siteQueries.partnerAt(brand, name).orElse(name) : name;
+                name.matches("[0-9]{13}") ? siteFinder.partnerAt(brand, name).orElse(name) : name;
         String folded = SpellingNormaliser.fold(name);
         String number = PartnerDirectory.numberKey(name);
         return receivers.stream()

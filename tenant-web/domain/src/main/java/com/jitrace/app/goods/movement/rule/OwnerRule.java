@@ -1,5 +1,13 @@
 package com.jitrace.app.goods.movement.rule;
 
+import java.util.stream.Stream;
+import jakarta.enterprise.context.Dependent;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.app.sync.readmodel.MovementStepQueries;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.MovementObstacle;
@@ -11,16 +19,16 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 
-/** An item that its buyer has registered cannot be taken back. */
+/** An item that its buyer has registered cannot be taken back until the owner gives it up, although its status in the read model is "sold". */
 @ApplicationScoped
 class OwnerRule implements MovementRule {
     private final Databases databases;
-    private final OwnedItemQueries ownedItemQueries;
+    private final MovementStepQueries movementStepQueries;
 
     @Inject
-    OwnerRule(Databases databases, OwnedItemQueries ownedItemQueries) {
+    OwnerRule(Databases databases, MovementStepQueries movementStepQueries) {
         this.databases = databases;
-        this.ownedItemQueries = ownedItemQueries;
+        this.movementStepQueries = movementStepQueries;
     }
 
     @Override
@@ -31,6 +39,22 @@ class OwnerRule implements MovementRule {
     @Override
     public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
         return MovementObstacle.refusals(
-                databases.inTransaction(self, () -> ownedItemQueries.among(movement.shares())));
+                databases.inTransaction(self, () -> ownedAmong(movement.shares())));
+    }
+
+    private List<MovementObstacle> ownedAmong(List<SelectionBrandShare> shares) {
+        return shares.stream()
+                .flatMap(share -> share.items().stream())
+                .flatMap(this::ownedAmong)
+                .toList();
+    }
+
+    private Stream<MovementObstacle> ownedAmong(BatchItems some) {
+        ItemStateRun.Span bounds = new ItemStateRun.Span(
+                some.ranges().ranges().getFirst().first(), some.ranges().last());
+        return movementStepQueries.ownedAmong(some.batch(), bounds).stream()
+                .filter(some.ranges()::contains)
+                .map(index -> MovementObstacle.of(
+                        MovementRefusalReason.OWNED, ItemRangeOrUnit.items(some.batch(), index, index), ""));
     }
 }

@@ -46,7 +46,7 @@ class PlannedGoodsReader {
     private final OrganisationDirectory organisationDirectory;
     private final SelectionResolver resolver;
     private final PackItemContextFactory packItemContextFactory;
-    private final PendingStepQueries pending;
+    private final PendingStepReader pending;
     private final Clock clock;
 
     @Inject
@@ -55,7 +55,7 @@ class PlannedGoodsReader {
             OrganisationDirectory organisationDirectory,
             SelectionResolver resolver,
             PackItemContextFactory packItemContextFactory,
-            PendingStepQueries pending,
+            PendingStepReader pending,
             Clock clock) {
         this.pending = pending;
         this.databases = databases;

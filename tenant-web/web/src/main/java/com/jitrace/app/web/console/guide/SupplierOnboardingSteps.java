@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.guide;
 
-import com.jitrace.app.supply.part.SupplierOnboardingQueries;
+import com.jitrace.app.supply.part.SupplierOnboardingService;
 import com.jitrace.app.web.console.layout.Navigation;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -12,24 +12,24 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class SupplierOnboardingSteps {
-    private final SupplierOnboardingQueries supplierOnboardingQueries;
+    private final SupplierOnboardingService supplierOnboardingService;
     private final Navigation navigation;
     private @Nullable List<BrandOnboardingSteps.FirstStep> steps;
 
     @Inject
-    SupplierOnboardingSteps(SupplierOnboardingQueries supplierOnboardingQueries, Navigation navigation) {
-        this.supplierOnboardingQueries = supplierOnboardingQueries;
+    SupplierOnboardingSteps(SupplierOnboardingService supplierOnboardingService, Navigation navigation) {
+        this.supplierOnboardingService = supplierOnboardingService;
         this.navigation = navigation;
     }
 
     public List<BrandOnboardingSteps.FirstStep> steps() {
         if (steps == null) {
-            steps = navigation.allows("supplies") ? of(supplierOnboardingQueries.read()) : List.of();
+            steps = navigation.allows("supplies") ? of(supplierOnboardingService.read()) : List.of();
         }
         return steps;
     }
 
-    private static List<BrandOnboardingSteps.FirstStep> of(SupplierOnboardingQueries.SupplierProgress done) {
+    private static List<BrandOnboardingSteps.FirstStep> of(SupplierOnboardingService.SupplierProgress done) {
         return done.hasShipped() || !done.makesParts()
                 ? List.of()
                 : List.of(

@@ -12,7 +12,7 @@ import com.jitrace.app.consumer.report.ProblemReportDescription;
 import com.jitrace.app.consumer.report.ProblemReportKind;
 import com.jitrace.app.consumer.report.ProblemReportService;
 import com.jitrace.app.consumer.report.ReportedVerdict;
-import com.jitrace.app.consumer.verification.AuthorisedShopQueries;
+import com.jitrace.app.consumer.verification.AuthorisedShopFinder;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
 import com.jitrace.app.insight.numbers.StockCounts;
@@ -301,7 +301,7 @@ class SilentPartnersIT {
         Shoppers.scan(jars, 0, 0, "FR");
 
         assertThat(APPLICATION
-                        .the(AuthorisedShopQueries.class)
+                        .the(AuthorisedShopFinder.class)
                         .near(Shoppers.read(jars, 1, "FR-IDF").verdict())
                         .first())
                 .extracting(Site::name)

@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 
 /** Finds the organisation's steps that are not final yet, so that a brand's own rules know of a test that failed a moment ago. */
 @ApplicationScoped
-class PendingStepQueries {
+class PendingStepReader {
     private final Databases databases;
     private final Outbox outbox;
     private final PendingGoodsStateReader pendingGoodsStateReader;
@@ -48,7 +48,7 @@ class PendingStepQueries {
     private final CommitmentOpeningRepository commitmentOpeningRepository;
 
     @Inject
-    PendingStepQueries(
+    PendingStepReader(
             Databases databases,
             Outbox outbox,
             PendingGoodsStateReader pendingGoodsStateReader,

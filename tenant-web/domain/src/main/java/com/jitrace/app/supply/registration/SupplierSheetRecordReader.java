@@ -21,14 +21,14 @@ import java.util.stream.Collectors;
 
 /** Reads what is stored of the parts in a sheet, in the manufacturer's open database. */
 @Dependent
-class SupplierSheetRecordQueries {
+class SupplierSheetRecordReader {
     private final ReadModelQueries readModelQueries;
     private final SupplierLabelAdopter supplierLabelAdopter;
     private final PartMakerQueries partMakerQueries;
     private final PartRepository partRepository;
 
     @Inject
-    SupplierSheetRecordQueries(
+    SupplierSheetRecordReader(
             ReadModelQueries readModelQueries,
             SupplierLabelAdopter supplierLabelAdopter,
             PartMakerQueries partMakerQueries,

@@ -14,12 +14,12 @@ import java.util.stream.Stream;
 
 /** Counts the items that were opened in a month as sold, in the caller's transaction on the brand's database. */
 @Dependent
-class MonthUnsealingQueries {
+class MonthUnsealingReader {
     private final OpenedItemRepository openedItemRepository;
     private final SaleQueries saleQueries;
 
     @Inject
-    MonthUnsealingQueries(OpenedItemRepository openedItemRepository, SaleQueries saleQueries) {
+    MonthUnsealingReader(OpenedItemRepository openedItemRepository, SaleQueries saleQueries) {
         this.openedItemRepository = openedItemRepository;
         this.saleQueries = saleQueries;
     }
@@ -43,7 +43,7 @@ class MonthUnsealingQueries {
     private Stream<OpenedItemRepository.OpenedItem> opened(YearMonth month, ZoneId zone) {
         return openedItemRepository
                 .openedBetween(
-                        MonthlyReportQueries.start(month, zone), MonthlyReportQueries.start(month.plusMonths(1), zone))
+                        MonthlyReportReader.start(month, zone), MonthlyReportReader.start(month.plusMonths(1), zone))
                 .stream();
     }
 }

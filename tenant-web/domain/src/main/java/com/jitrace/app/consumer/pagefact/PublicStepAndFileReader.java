@@ -1,10 +1,10 @@
 package com.jitrace.app.consumer.pagefact;
 
 import com.jitrace.app.extension.BrandOwnRulePack;
-import com.jitrace.app.goods.context.RecordedStepQueries;
+import com.jitrace.app.goods.context.RecordedStepReader;
 import com.jitrace.app.goods.media.MediaFileQueries;
 import com.jitrace.app.supply.attachment.FileAttachment;
-import com.jitrace.app.supply.attachment.ItemAttachedFileQueries;
+import com.jitrace.app.supply.attachment.ItemAttachedFileReader;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.spi.packfile.Fact;
 import com.jitrace.spi.packfile.FieldDefinition;
@@ -16,22 +16,22 @@ import java.util.stream.Stream;
 
 /** Reads what the rules in force show of an item's steps and files, in the caller's transaction on its brand's database. */
 @Dependent
-public class PublicStepAndFileQueries {
+public class PublicStepAndFileReader {
     /** Of one kind, the newest. */
     static final int FILES_MAX = 6;
 
-    private final RecordedStepQueries.Factory recordedStepQueriesFactory;
+    private final RecordedStepReader.Factory recordedStepQueriesFactory;
     private final MediaFileQueries mediaFileQueries;
-    private final ItemAttachedFileQueries itemAttachedFileQueries;
+    private final ItemAttachedFileReader itemAttachedFileReader;
 
     @Inject
-    PublicStepAndFileQueries(
-            RecordedStepQueries.Factory recordedStepQueriesFactory,
+    PublicStepAndFileReader(
+            RecordedStepReader.Factory recordedStepQueriesFactory,
             MediaFileQueries mediaFileQueries,
-            ItemAttachedFileQueries itemAttachedFileQueries) {
+            ItemAttachedFileReader itemAttachedFileReader) {
         this.recordedStepQueriesFactory = recordedStepQueriesFactory;
         this.mediaFileQueries = mediaFileQueries;
-        this.itemAttachedFileQueries = itemAttachedFileQueries;
+        this.itemAttachedFileReader = itemAttachedFileReader;
     }
 
     /** In the order of the rules' {@code page}. A brand that lists no such fact costs no statement. */
@@ -40,9 +40,9 @@ public class PublicStepAndFileQueries {
         if (listed.isEmpty()) {
             return List.of();
         }
-        RecordedStepQueries steps = recordedStepQueriesFactory.create(ref, index);
+        RecordedStepReader steps = recordedStepQueriesFactory.create(ref, index);
         List<FileAttachment> attachments = listed.stream().anyMatch(fact -> fact.scope() == Fact.Scope.FILE)
-                ? itemAttachedFileQueries.provable(ref, index, steps.lot())
+                ? itemAttachedFileReader.provable(ref, index, steps.lot())
                 : List.of();
         String folder = "/media/" + ref + "/" + index + "/";
         return listed.stream()
@@ -74,7 +74,7 @@ public class PublicStepAndFileQueries {
 
     private Optional<PublishedItemFact> attached(
             BrandOwnRulePack rules, Fact fact, FileAttachment attachment, String folder) {
-        return file(attachment.file(), folder, itemAttachedFileQueries.isOfOneItem(attachment))
+        return file(attachment.file(), folder, itemAttachedFileReader.isOfOneItem(attachment))
                 .map(file -> new PublishedItemFact(
                         rules,
                         fact,
@@ -85,7 +85,7 @@ public class PublicStepAndFileQueries {
     }
 
     private Optional<PublishedItemFact> ofStep(
-            BrandOwnRulePack rules, Fact fact, RecordedStepQueries.RecordedStep step, String folder) {
+            BrandOwnRulePack rules, Fact fact, RecordedStepReader.RecordedStep step, String folder) {
         ItemJourneyStep event = step.event();
         boolean isFile = fact.field().filter(FieldDefinition::file).isPresent();
         return step.values()

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 
 /** Reads the items, lots and makers that files can belong to, in the brand's open database. */
 @ApplicationScoped
-class AttachmentSubjectQueries {
+class AttachmentSubjectReader {
     private static final Set<String> MAKING =
             Set.of(AuthorisableAct.COMMISSION.written(), AuthorisableAct.RELEASE.written());
 
@@ -38,7 +38,7 @@ class AttachmentSubjectQueries {
     private final JourneyGrouper journeyGrouper;
 
     @Inject
-    AttachmentSubjectQueries(
+    AttachmentSubjectReader(
             ReadModelQueries readModelQueries,
             LotRepository lotRepository,
             Clock clock,

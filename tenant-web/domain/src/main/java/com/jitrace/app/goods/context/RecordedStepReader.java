@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The certified steps of one item with their values, in a session of its brand's database. */
-public final class RecordedStepQueries {
+public final class RecordedStepReader {
     private static final String OWN = BrandOwnRulePack.PACK + ".";
 
     /** @param values empty for a step without own values */
@@ -27,7 +27,7 @@ public final class RecordedStepQueries {
     private final JourneyGrouper.SharedJourney journey;
     private final Map<String, CommitmentOpening> openings;
 
-    public RecordedStepQueries(
+    public RecordedStepReader(
             CommitmentOpeningRepository commitmentOpeningRepository,
             JourneyGrouper journeyGrouper,
             String ref,
@@ -68,7 +68,7 @@ public final class RecordedStepQueries {
         return Optional.empty();
     }
 
-    /** Holds what each {@link RecordedStepQueries} needs, so that its callers do not. */
+    /** Holds what each {@link RecordedStepReader} needs, so that its callers do not. */
     @Dependent
     public static class Factory {
         private final CommitmentOpeningRepository commitmentOpeningRepository;
@@ -80,8 +80,8 @@ public final class RecordedStepQueries {
             this.journeyGrouper = journeyGrouper;
         }
 
-        public RecordedStepQueries create(String ref, int index) {
-            return new RecordedStepQueries(commitmentOpeningRepository, journeyGrouper, ref, index);
+        public RecordedStepReader create(String ref, int index) {
+            return new RecordedStepReader(commitmentOpeningRepository, journeyGrouper, ref, index);
         }
     }
 }

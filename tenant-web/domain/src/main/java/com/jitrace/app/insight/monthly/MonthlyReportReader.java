@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Reads the figures of a month and of the month before, in the caller's transaction on the brand's database. */
-final class MonthlyReportQueries {
+final class MonthlyReportReader {
     /** Goods are scanned long after they leave the brand, so one month's supply would be no base for a rate. */
     private static final int SUPPLY_MONTHS = 12;
 
@@ -44,20 +44,20 @@ final class MonthlyReportQueries {
     private final Map<String, String> destinations;
     private final AlertRepository alertRepository;
     private final MonthlyCheckQueries monthlyCheckQueries;
-    private final MonthUnsealingQueries monthUnsealingQueries;
+    private final MonthUnsealingReader monthUnsealingReader;
 
-    MonthlyReportQueries(
+    MonthlyReportReader(
             AlertRepository alertRepository,
             MonthlyCheckQueries monthlyCheckQueries,
             DeliveryStateQueries.Factory arrivalQueriesFactory,
             StockQueries stockQueries,
-            MonthUnsealingQueries monthUnsealingQueries,
+            MonthUnsealingReader monthUnsealingReader,
             ItemHistoryQueries itemHistoryQueries,
             YearMonth month,
             ZoneId zone) {
         this.alertRepository = alertRepository;
         this.monthlyCheckQueries = monthlyCheckQueries;
-        this.monthUnsealingQueries = monthUnsealingQueries;
+        this.monthUnsealingReader = monthUnsealingReader;
 
         this.month = month;
         this.zone = zone;
@@ -94,7 +94,7 @@ final class MonthlyReportQueries {
         sums.alerts()
                 .openedByPartner()
                 .forEach((party, cases) -> sums.partners().put(party, new PartnerTrade(0, 0, cases)));
-        monthUnsealingQueries
+        monthUnsealingReader
                 .unsoldByPartner(month.minusMonths(monthsBack), zone)
                 .forEach((party, opened) ->
                         sums.partners().merge(party, new PartnerTrade(0, opened, 0), PartnerTrade::plus));
@@ -130,13 +130,13 @@ final class MonthlyReportQueries {
         }
     }
 
-    /** Holds what each {@link MonthlyReportQueries} needs, so that its callers do not. */
+    /** Holds what each {@link MonthlyReportReader} needs, so that its callers do not. */
     @Dependent
     static class Factory {
         private final AlertRepository alertRepository;
         private final MonthlyCheckQueries monthlyCheckQueries;
         private final DeliveryStateQueries.Factory arrivalQueriesFactory;
-        private final MonthUnsealingQueries monthUnsealingQueries;
+        private final MonthUnsealingReader monthUnsealingReader;
         private final ItemHistoryQueries itemHistoryQueries;
         private final StockQueries stockQueries;
 
@@ -145,24 +145,24 @@ final class MonthlyReportQueries {
                 AlertRepository alertRepository,
                 MonthlyCheckQueries monthlyCheckQueries,
                 DeliveryStateQueries.Factory arrivalQueriesFactory,
-                MonthUnsealingQueries monthUnsealingQueries,
+                MonthUnsealingReader monthUnsealingReader,
                 ItemHistoryQueries itemHistoryQueries,
                 StockQueries stockQueries) {
             this.alertRepository = alertRepository;
             this.monthlyCheckQueries = monthlyCheckQueries;
             this.arrivalQueriesFactory = arrivalQueriesFactory;
-            this.monthUnsealingQueries = monthUnsealingQueries;
+            this.monthUnsealingReader = monthUnsealingReader;
             this.itemHistoryQueries = itemHistoryQueries;
             this.stockQueries = stockQueries;
         }
 
-        MonthlyReportQueries create(YearMonth month, ZoneId zone) {
-            return new MonthlyReportQueries(
+        MonthlyReportReader create(YearMonth month, ZoneId zone) {
+            return new MonthlyReportReader(
                     alertRepository,
                     monthlyCheckQueries,
                     arrivalQueriesFactory,
                     stockQueries,
-                    monthUnsealingQueries,
+                    monthUnsealingReader,
                     itemHistoryQueries,
                     month,
                     zone);

@@ -11,7 +11,7 @@ import jakarta.inject.Inject;
 /** Says which of its first steps the signed-in supplier has taken. */
 @ApplicationScoped
 @Allowed(Role.SUPPLIER)
-public class SupplierOnboardingQueries {
+public class SupplierOnboardingService {
     /** @param makesParts false for a supplier without a grant, or one that only ships a brand's goods */
     public record SupplierProgress(boolean makesParts, boolean hasDrawn, boolean hasRegistered, boolean hasShipped) {}
 
@@ -21,7 +21,7 @@ public class SupplierOnboardingQueries {
     private final OutboxRepository outboxRepository;
 
     @Inject
-    SupplierOnboardingQueries(
+    SupplierOnboardingService(
             UnitOfWork unitOfWork,
             SupplierPartNumberService supplierPartNumberService,
             OutboxRepository outboxRepository) {

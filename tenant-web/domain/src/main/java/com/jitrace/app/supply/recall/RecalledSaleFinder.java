@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /** Finds the sold items of the recalls in force, in the open database of their brand. */
 @Dependent
-class RecalledSaleQueries {
+class RecalledSaleFinder {
     private record Found(long recall, String ref, ItemStateRun.Span items, SaleQueries.Sale sale) {}
 
     private final ReadModelQueries readModelQueries;
@@ -38,7 +38,7 @@ class RecalledSaleQueries {
     private final UnitRepository unitRepository;
 
     @Inject
-    RecalledSaleQueries(
+    RecalledSaleFinder(
             ReadModelQueries readModelQueries,
             ProductRepository productRepository,
             RecallQueries recallQueries,

@@ -22,10 +22,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Reads a month's figures by region, city and suspected partner, in the caller's transaction on the brand's database. */
-record MonthChannelQueries(
+record MonthChannelReader(
         FilteredCheckTotalQueries.Factory channelQueriesFactory,
         MonthlyCheckQueries scanAnalysisQueries,
-        MonthUnsealingQueries monthUnsealingQueries,
+        MonthUnsealingReader monthUnsealingReader,
         YearMonth month,
         ZoneId zone) {
 
@@ -38,7 +38,7 @@ record MonthChannelQueries(
                 new ChannelMapFilter(month.lengthOfMonth(), "", "", ""),
                 month.atEndOfMonth().toEpochDay());
         Map<String, PlaceScans> regions = sums(scanAnalysisQueries.byRegion(month), channels.places());
-        Map<String, Long> opened = monthUnsealingQueries.byArea(month, zone);
+        Map<String, Long> opened = monthUnsealingReader.byArea(month, zone);
         opened.forEach(
                 (area, items) -> regions.merge(AreaHierarchy.region(area), PlaceScans.ofSold(items), PlaceScans::plus));
         regions.keySet().removeIf(place -> !Regions.known(place));
@@ -74,26 +74,26 @@ record MonthChannelQueries(
                         .toList());
     }
 
-    /** Holds what each {@link MonthChannelQueries} needs, so that its callers do not. */
+    /** Holds what each {@link MonthChannelReader} needs, so that its callers do not. */
     @Dependent
     static class Factory {
         private final FilteredCheckTotalQueries.Factory channelQueriesFactory;
         private final MonthlyCheckQueries monthlyCheckQueries;
-        private final MonthUnsealingQueries monthUnsealingQueries;
+        private final MonthUnsealingReader monthUnsealingReader;
 
         @Inject
         Factory(
                 FilteredCheckTotalQueries.Factory channelQueriesFactory,
                 MonthlyCheckQueries monthlyCheckQueries,
-                MonthUnsealingQueries monthUnsealingQueries) {
+                MonthUnsealingReader monthUnsealingReader) {
             this.channelQueriesFactory = channelQueriesFactory;
             this.monthlyCheckQueries = monthlyCheckQueries;
-            this.monthUnsealingQueries = monthUnsealingQueries;
+            this.monthUnsealingReader = monthUnsealingReader;
         }
 
-        MonthChannelQueries create(YearMonth month, ZoneId zone) {
-            return new MonthChannelQueries(
-                    channelQueriesFactory, monthlyCheckQueries, monthUnsealingQueries, month, zone);
+        MonthChannelReader create(YearMonth month, ZoneId zone) {
+            return new MonthChannelReader(
+                    channelQueriesFactory, monthlyCheckQueries, monthUnsealingReader, month, zone);
         }
     }
 }

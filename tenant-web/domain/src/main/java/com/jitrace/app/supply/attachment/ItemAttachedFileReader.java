@@ -17,13 +17,13 @@ import java.util.stream.Stream;
 
 /** Reads the files that a brand holds for its items, in its open database. The caller has checked who may know. */
 @ApplicationScoped
-public class ItemAttachedFileQueries implements AttachedFileFacts {
+public class ItemAttachedFileReader implements AttachedFileFacts {
     private final MediaFileQueries mediaFileQueries;
     private final AttachmentRepository attachmentRepository;
     private final PartRepository partRepository;
 
     @Inject
-    public ItemAttachedFileQueries(
+    public ItemAttachedFileReader(
             MediaFileQueries mediaFileQueries,
             AttachmentRepository attachmentRepository,
             PartRepository partRepository) {
@@ -96,7 +96,7 @@ public class ItemAttachedFileQueries implements AttachedFileFacts {
     Set<String> held(List<StoredPartRecord> records) {
         return mediaFileQueries
                 .findAll(records.stream()
-                        .map(ItemAttachedFileQueries::certificate)
+                        .map(ItemAttachedFileReader::certificate)
                         .toList())
                 .values()
                 .stream()

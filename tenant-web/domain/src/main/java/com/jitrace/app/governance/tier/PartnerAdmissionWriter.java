@@ -28,7 +28,7 @@ import java.util.Optional;
 
 /** Writes the entries that admit partners and authorise them, as one decision unless the authorisations must wait for the brand's own key. */
 @Dependent
-class AdmissionOutboxRepository {
+class PartnerAdmissionWriter {
     /** With an admission for each, they stay within the limits of a batch. */
     private static final int AUTHORISATIONS_PER_DECISION_MAX = 400;
 
@@ -43,7 +43,7 @@ class AdmissionOutboxRepository {
     private final BrandOwnKeyOnChain brandOwnKeyOnChain;
 
     @Inject
-    AdmissionOutboxRepository(
+    PartnerAdmissionWriter(
             UnitOfWork unitOfWork,
             CommitmentFactory commitmentFactory,
             Outbox outbox,

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** Finds the shops that may sell an item's product: the brand's own, and those of partners whose authorisation covers their place today. */
 @ApplicationScoped
-public class AuthorisedShopQueries {
+public class AuthorisedShopFinder {
     private static final int SHOPS_MAX = 10;
     private static final int ONLINE_SHOPS_MAX = 5;
     private static final QueryCache.Query<Shops> SHOPS =
@@ -37,7 +37,7 @@ public class AuthorisedShopQueries {
     private final VerdictFactQueries verdictFactQueries;
 
     @Inject
-    AuthorisedShopQueries(
+    AuthorisedShopFinder(
             Databases databases,
             ReadModelQueries readModelQueries,
             QueryCache cache,

@@ -23,14 +23,14 @@ import java.util.function.Predicate;
 
 /** Finds an organisation's sites: those in its own database, and those that its brands listed for it. Call it outside transactions. */
 @ApplicationScoped
-public class SiteQueries {
+public class SiteFinder {
     private final Databases databases;
     private final PartnershipService partnershipService;
     private final SiteRepository siteRepository;
     private final TimeZoneSettingRepository timeZoneSettingRepository;
 
     @Inject
-    SiteQueries(
+    SiteFinder(
             Databases databases,
             PartnershipService partnershipService,
             SiteRepository siteRepository,
