@@ -72,8 +72,7 @@ class FloorPlanTest {
         var files = new java.util.HashMap<>(clean());
         files.put("p/util/U.java", "package p.util; public class U {}");
         files.put("p/util/package-info.java", SIGN.formatted("p.util"));
-        assertThat(differences("root p", files))
-                .contains("room util is a dumping ground: divide it by meaning");
+        assertThat(differences("root p", files)).contains("room util is a dumping ground: divide it by meaning");
     }
 
     @Test

@@ -1,21 +1,20 @@
 package com.jitrace.app.governance;
 
-import jakarta.enterprise.context.Dependent;
-import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.governance.territory.TerritoryInput;
 import com.jitrace.app.governance.territory.TerritoryService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
+import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.AuthoriseStatement;
 import com.jitrace.chain.entry.RevokeAuthorisationStatement;
@@ -53,7 +52,15 @@ public class AuthorisationService {
     private final TerritoryService territories;
 
     @Inject
-    AuthorisationService(UnitOfWork unitOfWork, OrganisationDirectory organisationDirectory, Outbox outbox, ReadModelQueries readModelQueries, PartnershipRepository partnershipRepository, PartnershipService partnershipService, ChainRulesVersion rules, TerritoryService territories) {
+    AuthorisationService(
+            UnitOfWork unitOfWork,
+            OrganisationDirectory organisationDirectory,
+            Outbox outbox,
+            ReadModelQueries readModelQueries,
+            PartnershipRepository partnershipRepository,
+            PartnershipService partnershipService,
+            ChainRulesVersion rules,
+            TerritoryService territories) {
         this.territories = territories;
         this.rules = rules;
         this.partnershipService = partnershipService;
@@ -117,7 +124,8 @@ public class AuthorisationService {
 
     /** Returns the authorisations of one partner, and none for a party that is no partner of this brand. */
     public List<CertifiedAuthorisation> of(String party) {
-        return unitOfWork.readOnly(() -> partnershipRepository.name(party).isPresent() ? readModelQueries.authorisationsOf(party) : List.of());
+        return unitOfWork.readOnly(() ->
+                partnershipRepository.name(party).isPresent() ? readModelQueries.authorisationsOf(party) : List.of());
     }
 
     /** The authorisations of this brand on the chain. */

@@ -1,16 +1,5 @@
 package com.jitrace.app.consumer.hiddencode;
 
-import java.util.Optional;
-import jakarta.enterprise.context.Dependent;
-import com.jitrace.chain.entry.EventPlace;
-import com.jitrace.chain.entry.EventDetails;
-import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.document.CommitmentFactory;
-import com.jitrace.app.geo.Regions;
-import com.jitrace.app.geo.AreaHierarchy;
-import com.jitrace.app.consumer.verification.RecordedCityName;
-import com.jitrace.app.consumer.unsealing.UnsealingObservation;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.scananalysis.CheckCountWorker;
 import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
@@ -18,17 +7,27 @@ import com.jitrace.app.consumer.scananalysis.ItemExpectedLocation;
 import com.jitrace.app.consumer.unsealing.ItemOpenedEvent;
 import com.jitrace.app.consumer.unsealing.ItemUnsealing;
 import com.jitrace.app.consumer.unsealing.OpenedItemRepository;
+import com.jitrace.app.consumer.unsealing.UnsealingObservation;
 import com.jitrace.app.consumer.unsealing.UnsealingWithdrawnEvent;
+import com.jitrace.app.consumer.verification.RecordedCityName;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.geo.Regions;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.sync.document.CommitmentFactory;
+import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventPlace;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.Optional;
 import java.util.Set;
 
 /** Records that items were opened, and takes such a record back. The caller has checked the hidden code or the user's right. */
@@ -45,7 +44,13 @@ class UnsealingService {
     private final EventPublisher eventPublisher;
 
     @Inject
-    UnsealingService(Databases databases, OpenedItemRepository openedItemRepository, Outbox outbox, CommitmentFactory commitmentFactory, CheckCountWorker checkCountWorker, EventPublisher eventPublisher) {
+    UnsealingService(
+            Databases databases,
+            OpenedItemRepository openedItemRepository,
+            Outbox outbox,
+            CommitmentFactory commitmentFactory,
+            CheckCountWorker checkCountWorker,
+            EventPublisher eventPublisher) {
         this.databases = databases;
         this.openedItemRepository = openedItemRepository;
         this.outbox = outbox;

@@ -1,10 +1,8 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.governance.territory.TerritoryQueries;
-import com.jitrace.app.governance.territory.PartnerTerritory;
-import com.jitrace.app.goods.arrival.DeliveryConfirmationQueries;
 import com.jitrace.app.consumer.unsealing.SealStatus;
 import com.jitrace.app.geo.TimeZones;
+import com.jitrace.app.goods.arrival.DeliveryConfirmationQueries;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductRepository;
@@ -13,6 +11,8 @@ import com.jitrace.app.goods.delivery.MissingGoodsQueries;
 import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.supplied.SupplyLinkQueries;
+import com.jitrace.app.governance.territory.PartnerTerritory;
+import com.jitrace.app.governance.territory.TerritoryQueries;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.assembly.PublicPartQueries;
 import com.jitrace.app.sync.journey.JourneyCache;
@@ -49,7 +49,20 @@ class ItemFactsReader {
     private final PublicPartQueries publicPartQueries;
 
     @Inject
-    ItemFactsReader(SharedVerdictFactsReader sharedVerdictFactsReader, ReadModelQueries readModelQueries, LicenceAndAuthorisationCache licenceAndAuthorisationCache, TerritoryQueries territoryQueries, DeliveryConfirmationQueries confirmations, ItemHistoryReader history, RecordFreshnessReader recordFreshnessReader, VerdictFactQueries verdictFactQueries, ProductRepository productRepository, MissingGoodsQueries missingGoodsQueries, GoodsMarkRepository goodsMarkRepository, SupplyLinkQueries supplyLinkQueries, PublicPartQueries publicPartQueries) {
+    ItemFactsReader(
+            SharedVerdictFactsReader sharedVerdictFactsReader,
+            ReadModelQueries readModelQueries,
+            LicenceAndAuthorisationCache licenceAndAuthorisationCache,
+            TerritoryQueries territoryQueries,
+            DeliveryConfirmationQueries confirmations,
+            ItemHistoryReader history,
+            RecordFreshnessReader recordFreshnessReader,
+            VerdictFactQueries verdictFactQueries,
+            ProductRepository productRepository,
+            MissingGoodsQueries missingGoodsQueries,
+            GoodsMarkRepository goodsMarkRepository,
+            SupplyLinkQueries supplyLinkQueries,
+            PublicPartQueries publicPartQueries) {
         this.sharedVerdictFactsReader = sharedVerdictFactsReader;
         this.readModelQueries = readModelQueries;
         this.licenceAndAuthorisationCache = licenceAndAuthorisationCache;

@@ -14,7 +14,6 @@ import java.util.List;
 /** Reads how current an item's record is: its block, the statements that are still pending, and whether the network stands still. */
 @ApplicationScoped
 class RecordFreshnessReader {
-    private static final int WAITING_ROWS_MAX = 50;
 
     private final Outbox outbox;
     private final ChainAvailability chainAvailability;
@@ -39,9 +38,7 @@ class RecordFreshnessReader {
     /** The brand's decisions that are not final and may concern the item. */
     List<Outbox.OnTheWay> pending(IssuedItem item) {
         return outbox.hasOpenRows()
-                ? outbox.onTheirWay(
-                        List.of(new BatchItems(item.ref(), IndexRanges.of(item.index(), item.index()))),
-                        WAITING_ROWS_MAX)
+                ? outbox.onTheirWay(List.of(new BatchItems(item.ref(), IndexRanges.of(item.index(), item.index()))))
                 : List.of();
     }
 

@@ -1,27 +1,19 @@
 package com.jitrace.app.extension.editing;
 
-import java.util.Optional;
-import java.util.List;
-import java.nio.charset.StandardCharsets;
-import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.BatchOutcome;
-import com.jitrace.chain.entry.DocumentCommitmentStatement;
-import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.app.sync.outbox.OutboxRepository;
-import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.document.CommitmentFactory;
-import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
-import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.extension.PackStepCursorRepository;
 import com.jitrace.app.extension.ruleset.RuleSetDraft;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.outbox.OutboxRepository;
+import com.jitrace.chain.gateway.BatchOutcome;
+import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.spi.packfile.PackFile;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.Optional;
 
 /** Puts a published version in force when its note is final. A refused one becomes the draft again, unless there is a newer draft. */
 @ApplicationScoped
@@ -34,7 +26,13 @@ public class RuleSetAnchorTask implements ScheduledTask {
     private final PackStepCursorRepository packStepCursorRepository;
 
     @Inject
-    RuleSetAnchorTask(Databases databases, RuleSetRepository ruleSets, Outbox outbox, ChainGateway chain, OutboxRepository outboxRepository, PackStepCursorRepository packStepCursorRepository) {
+    RuleSetAnchorTask(
+            Databases databases,
+            RuleSetRepository ruleSets,
+            Outbox outbox,
+            ChainGateway chain,
+            OutboxRepository outboxRepository,
+            PackStepCursorRepository packStepCursorRepository) {
         this.databases = databases;
         this.ruleSets = ruleSets;
         this.outbox = outbox;

@@ -1,14 +1,5 @@
 package com.jitrace.app.extension.editing;
 
-import java.nio.charset.StandardCharsets;
-import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.BatchOutcome;
-import com.jitrace.chain.entry.DocumentCommitmentStatement;
-import com.jitrace.app.sync.outbox.OutboxRepository;
-import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.document.CommitmentFactory;
-import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.extension.ruleset.PublishedRuleSet;
 import com.jitrace.app.extension.ruleset.RuleSetDraft;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
@@ -20,11 +11,17 @@ import com.jitrace.app.organisation.job.JobRequest;
 import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
+import com.jitrace.app.sync.document.CommitmentFactory;
+import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.DocumentCommitmentStatement;
+import com.jitrace.chain.merkle.Hash;
 import com.jitrace.spi.packfile.PackFile;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +42,14 @@ public class RuleSetPublicationService {
     private final Outbox outbox;
 
     @Inject
-    RuleSetPublicationService(UnitOfWork unitOfWork, RuleSetRepository ruleSets, JobService jobService, ChainRulesVersion rules, CommitmentFactory commitmentFactory, Outbox outbox, OrganisationDirectory organisationDirectory) {
+    RuleSetPublicationService(
+            UnitOfWork unitOfWork,
+            RuleSetRepository ruleSets,
+            JobService jobService,
+            ChainRulesVersion rules,
+            CommitmentFactory commitmentFactory,
+            Outbox outbox,
+            OrganisationDirectory organisationDirectory) {
         this.organisationDirectory = organisationDirectory;
         this.unitOfWork = unitOfWork;
         this.ruleSets = ruleSets;
@@ -89,7 +93,8 @@ public class RuleSetPublicationService {
             } else {
                 String content = stored.getContent().orElseThrow();
                 String commitment = commitTo(number, content);
- long note = outbox.add(who.organisation(), party, "rules", who, List.of(new DocumentCommitmentStatement(commitment)));
+                long note = outbox.add(
+                        who.organisation(), party, "rules", who, List.of(new DocumentCommitmentStatement(commitment)));
                 PublishedRuleSet version = new PublishedRuleSet(number, content, who.accountId(), now);
                 version.awaitNote(commitment, note);
                 ruleSets.add(version);
@@ -103,7 +108,9 @@ public class RuleSetPublicationService {
     /** docs/spec/documents.md defines what the note of a version commits to. */
     private String commitTo(int version, String content) {
         return commitmentFactory.createCommitment(CanonicalJson.EMPTY
-                .with("packFile", Hash.over(content.getBytes(StandardCharsets.UTF_8)).hex())
+                .with(
+                        "packFile",
+                        Hash.over(content.getBytes(StandardCharsets.UTF_8)).hex())
                 .with("version", version));
     }
 

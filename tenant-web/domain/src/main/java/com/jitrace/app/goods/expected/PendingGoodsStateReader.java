@@ -59,8 +59,7 @@ public class PendingGoodsStateReader {
     public PendingGoodsState read(Wanted wanted) {
         Optional<List<Outbox.OnTheWay>> pending = outbox.allOnTheirWay(wanted.items(), ON_THE_WAY_MAX);
         if (pending.isEmpty()) {
-            PendingGoodsState goods =
-                    read(wanted, wanted.units().isEmpty() ? List.of() : outbox.onTheirWay(List.of(), ON_THE_WAY_MAX));
+            PendingGoodsState goods = read(wanted, wanted.units().isEmpty() ? List.of() : outbox.onTheirWay(List.of()));
             goods.markUnreliable();
             return goods;
         }

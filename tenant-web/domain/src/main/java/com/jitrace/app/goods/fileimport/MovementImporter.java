@@ -62,7 +62,16 @@ public class MovementImporter implements Importer {
     private final MovementRoles movementRoles;
 
     @Inject
-    MovementImporter(UnitOfWork unitOfWork, AccessCheckedCodeResolver accessCheckedCodeResolver, ShipmentAddresseeFinder shipmentAddresseeFinder, MovementService movementService, LotRepository lotRepository, PackStepService packStepService, RowGtinAndLotValidator rowGtinAndLotValidator, UploadedZipRepository uploadedZipRepository, MovementRoles movementRoles) {
+    MovementImporter(
+            UnitOfWork unitOfWork,
+            AccessCheckedCodeResolver accessCheckedCodeResolver,
+            ShipmentAddresseeFinder shipmentAddresseeFinder,
+            MovementService movementService,
+            LotRepository lotRepository,
+            PackStepService packStepService,
+            RowGtinAndLotValidator rowGtinAndLotValidator,
+            UploadedZipRepository uploadedZipRepository,
+            MovementRoles movementRoles) {
         this.unitOfWork = unitOfWork;
         this.accessCheckedCodeResolver = accessCheckedCodeResolver;
         this.shipmentAddresseeFinder = shipmentAddresseeFinder;

@@ -1,28 +1,28 @@
 package com.jitrace.app.goods.fileimport;
 
-import jakarta.inject.Inject;
-import jakarta.enterprise.context.Dependent;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.app.sync.readmodel.ItemRunTableRepository;
-import com.jitrace.app.sync.readmodel.ItemRunTable;
-import com.jitrace.app.sync.readmodel.ItemRunBuffer;
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.lot.LotRepository;
+import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.ItemRunBuffer;
+import com.jitrace.app.sync.readmodel.ItemRunTable;
+import com.jitrace.app.sync.readmodel.ItemRunTableRepository;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.text.LocalisableMessage;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -88,7 +88,7 @@ public class RowGtinAndLotValidator {
     }
 
     /** Under the same headers files also number their deliveries, so a value must be known to be a lot. */
-    private void checkLots( ImportFileCheck check, OrganisationId brand, List<StatedLot> rows) {
+    private void checkLots(ImportFileCheck check, OrganisationId brand, List<StatedLot> rows) {
         Map<IssuedItem, String> labels =
                 labels(brand, rows.stream().map(StatedLot::item).toList());
         Map<Boolean, List<StatedLot>> byAgreement = rows.stream()

@@ -19,8 +19,6 @@ import java.util.stream.Collectors;
 /** Copies the labels of the units that were shipped to a listed partner, once it has an organisation. */
 @ApplicationScoped
 class JoinedPartnerUnitLabelListener implements DomainEventListener {
-    private static final int PENDING_ROWS_MAX = 200;
-
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final Outbox outbox;
@@ -55,7 +53,7 @@ class JoinedPartnerUnitLabelListener implements DomainEventListener {
     public Result handle(OrganisationId brand, StoredEvent event) {
         String party = event.as(ListedPartnerJoinedEvent.class).party();
         // such a shipment may have been submitted before there was anybody to deliver its labels to
-        boolean pending = databases.readOnly(brand, () -> outbox.onTheirWay(List.of(), PENDING_ROWS_MAX)).stream()
+        boolean pending = databases.readOnly(brand, () -> outbox.onTheirWay(List.of())).stream()
                 .flatMap(row -> row.statements().stream())
                 .anyMatch(statement ->
                         statement instanceof ShipStatement ship && ship.to().equals(party));

@@ -1,26 +1,14 @@
 package com.jitrace.app.governance.territory;
 
-import java.util.Optional;
-import java.util.Map;
-import jakarta.enterprise.context.Dependent;
-import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.entry.RevokeAuthorisationStatement;
-import com.jitrace.chain.entry.DocumentCommitmentStatement;
-import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.AuthoriseStatement;
-import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.document.CommitmentOpeningRepository;
-import com.jitrace.app.sync.document.CommitmentOpening;
-import com.jitrace.app.sync.document.CommitmentFactory;
-import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
-import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
+import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.chain.entry.RevokeAuthorisationStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -40,7 +28,13 @@ class FormerTerritoryRevocationTask implements ScheduledTask {
     private final Clock clock;
 
     @Inject
-    FormerTerritoryRevocationTask(Databases databases, OrganisationDirectory organisationDirectory, TerritoryRepository rows, Outbox outbox, ReadModelQueries readModelQueries, Clock clock) {
+    FormerTerritoryRevocationTask(
+            Databases databases,
+            OrganisationDirectory organisationDirectory,
+            TerritoryRepository rows,
+            Outbox outbox,
+            ReadModelQueries readModelQueries,
+            Clock clock) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.rows = rows;
@@ -67,7 +61,8 @@ class FormerTerritoryRevocationTask implements ScheduledTask {
                 .flatMap(row -> unused(row, now).stream())
                 .distinct()
                 .toList();
-        unused.forEach(authorisation -> outbox.addAgain(brand.organisation(), brand.id(), new RevokeAuthorisationStatement(authorisation)));
+        unused.forEach(authorisation ->
+                outbox.addAgain(brand.organisation(), brand.id(), new RevokeAuthorisationStatement(authorisation)));
         return unused.size();
     }
 
@@ -77,9 +72,7 @@ class FormerTerritoryRevocationTask implements ScheduledTask {
         return given.stream()
                 .filter(one -> one.lasts(now))
                 .map(CertifiedAuthorisation::id)
-                .filter(id -> row.replaces().contains(id)
-                        && !territory.needs(id, now)
-                        && !isPassedOn(id, now))
+                .filter(id -> row.replaces().contains(id) && !territory.needs(id, now) && !isPassedOn(id, now))
                 .toList();
     }
 

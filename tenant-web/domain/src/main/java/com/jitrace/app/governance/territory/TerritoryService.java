@@ -1,17 +1,5 @@
 package com.jitrace.app.governance.territory;
 
-import jakarta.enterprise.context.Dependent;
-import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.entry.RevokeAuthorisationStatement;
-import com.jitrace.chain.entry.DocumentCommitmentStatement;
-import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.document.CommitmentOpeningRepository;
-import com.jitrace.app.sync.document.CommitmentOpening;
-import com.jitrace.app.sync.document.CommitmentFactory;
-import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
-import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.organisation.account.Allowed;
@@ -23,9 +11,18 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
+import com.jitrace.app.sync.document.CommitmentFactory;
+import com.jitrace.app.sync.document.CommitmentOpening;
+import com.jitrace.app.sync.document.CommitmentOpeningRepository;
+import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.chain.entry.AuthoriseStatement;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.DocumentCommitmentStatement;
+import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -69,7 +66,19 @@ public class TerritoryService {
     private final EventPublisher eventPublisher;
 
     @Inject
-    TerritoryService(UnitOfWork unitOfWork, Databases databases, OrganisationDirectory organisationDirectory, TerritoryRepository rows, Outbox outbox, CommitmentFactory commitmentFactory, ReadModelQueries readModelQueries, ChainRulesVersion rules, TerritoryQueries territoryQueries, CommitmentOpeningRepository commitmentOpeningRepository, PartnerLookup partnerLookup, EventPublisher eventPublisher) {
+    TerritoryService(
+            UnitOfWork unitOfWork,
+            Databases databases,
+            OrganisationDirectory organisationDirectory,
+            TerritoryRepository rows,
+            Outbox outbox,
+            CommitmentFactory commitmentFactory,
+            ReadModelQueries readModelQueries,
+            ChainRulesVersion rules,
+            TerritoryQueries territoryQueries,
+            CommitmentOpeningRepository commitmentOpeningRepository,
+            PartnerLookup partnerLookup,
+            EventPublisher eventPublisher) {
         this.eventPublisher = eventPublisher;
         this.partnerLookup = partnerLookup;
         this.unitOfWork = unitOfWork;
@@ -168,8 +177,12 @@ public class TerritoryService {
         for (TerritoryMove move : moves) {
             String id = move.kept().map(CertifiedAuthorisation::id).orElseGet(unitOfWork::newId);
             if (move.kept().isEmpty()) {
-                submissions.add(
-                        outbox.add(brand.organisation(), brand.id(), "authorise", unitOfWork.user(), List.of(move.newAuthorisation(id))));
+                submissions.add(outbox.add(
+                        brand.organisation(),
+                        brand.id(),
+                        "authorise",
+                        unitOfWork.user(),
+                        List.of(move.newAuthorisation(id))));
             }
             store(brand, List.of(move.row(id, pending))).ifPresent(submissions::add);
         }
@@ -203,8 +216,7 @@ public class TerritoryService {
     public Optional<List<TerritoryPeriod>> periods(String party) {
         return brandOf(party)
                 .map(brand -> databases.readOnly(
-                        brand,
-                        () -> PartnerTerritory.of(readModelQueries.authorisationsOf(party), rows.of(party))))
+                        brand, () -> PartnerTerritory.of(readModelQueries.authorisationsOf(party), rows.of(party))))
                 .map(territory -> territory.periods().stream()
                         .sorted(Comparator.comparingLong(TerritoryPeriod::from).reversed())
                         .toList());

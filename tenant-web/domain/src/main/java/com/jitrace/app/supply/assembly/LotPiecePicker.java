@@ -33,8 +33,6 @@ import java.util.stream.IntStream;
 /** Turns "so many pieces of a supplier's lot" into parts: such pieces have codes on the chain, but need not carry them. */
 @ApplicationScoped
 class LotPiecePicker {
-    private static final int DECISIONS_MAX = 200;
-
     /**
      * The bench with numbered pieces in place of the suppliers' lots.
      *
@@ -158,7 +156,7 @@ class LotPiecePicker {
             }
         }
         // the pieces of the previous item may not be on the chain yet
-        outbox.onTheirWay(List.of(), DECISIONS_MAX).stream()
+        outbox.onTheirWay(List.of()).stream()
                 .map(Outbox.OnTheWay::statements)
                 .flatMap(List::stream)
                 .filter(AssembleStatement.class::isInstance)

@@ -28,8 +28,6 @@ import java.util.stream.Stream;
 /** Records a {@link PartSwap} in the brand's name, because the chain lets only the brand work on a sold item. The caller has checked the user's right. */
 @ApplicationScoped
 public class PartSwapRecorder {
-    private static final int PENDING_ROWS_MAX = 200;
-
     public sealed interface Outcome {}
 
     public record Swapped(long submission, PartSwap.RecallAfterSwap recall, List<PackFinding> findings)
@@ -95,7 +93,7 @@ public class PartSwapRecorder {
         MovementRuleResult ruling = rules.judge(
                 brand, Movement.of(Movement.Procedure.ASSEMBLY, AuthorisableAct.ASSEMBLE, Optional.empty(), shares));
         return unitOfWork.inDatabaseOf(brand, () -> {
-            if (outbox.onTheirWay(List.of(), PENDING_ROWS_MAX).stream()
+            if (outbox.onTheirWay(List.of()).stream()
                     .flatMap(row -> row.statements().stream())
                     .anyMatch(swap::collidesWith)) {
                 return new NotSwapped("", "repair.pending");

@@ -33,7 +33,7 @@ import java.util.stream.IntStream;
 /** Reads what a customer learns of supplied items from their brand's database: labels, lots and open values. Call it outside transactions. */
 @ApplicationScoped
 class SupplierItemReader {
-    private static final int ITEMS_PER_QUERY_MAX = PartRepository.ROWS_MAX / 4;
+    private static final int ITEMS_PER_QUERY_MAX = 500;
 
     private final Databases databases;
     private final ItemCodeAccessService itemCodeAccessService;

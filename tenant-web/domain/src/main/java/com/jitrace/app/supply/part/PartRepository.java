@@ -19,9 +19,6 @@ import org.hibernate.Session;
 public class PartRepository {
     record BatchInCase(String unit, String ref) {}
 
-    /** Most rows in one result. */
-    public static final int ROWS_MAX = 2_000;
-
     private final Session session;
 
     @Inject
@@ -37,7 +34,6 @@ public class PartRepository {
     /** The brand's part numbers. */
     public List<PartNumber> numbers() {
         return session.createQuery("from PartNumber p order by p.productId", PartNumber.class)
-                .setMaxResults(ROWS_MAX)
                 .list();
     }
 
@@ -54,7 +50,6 @@ public class PartRepository {
                         "from SpecificationVersion v where v.id.productId = :product order by v.id.version desc",
                         SpecificationVersion.class)
                 .setParameter("product", product)
-                .setMaxResults(ROWS_MAX)
                 .list();
     }
 
@@ -88,7 +83,7 @@ public class PartRepository {
         return records(ref, index, index);
     }
 
-    /** The records of items first…last of a batch, newest first; at most 2,000. */
+    /** All records of the items first…last of a batch, newest first. */
     public List<StoredPartRecord> records(String ref, int first, int last) {
         return session.createQuery(
                         "from StoredPartRecord r where r.ref = :ref and r.firstIndex <= :last and r.lastIndex >= :first"
@@ -97,7 +92,6 @@ public class PartRepository {
                 .setParameter("ref", ref)
                 .setParameter("first", first)
                 .setParameter("last", last)
-                .setMaxResults(ROWS_MAX)
                 .list();
     }
 

@@ -1,9 +1,5 @@
 package com.jitrace.app.supply.quality;
 
-import java.util.List;
-import jakarta.enterprise.context.Dependent;
-import com.jitrace.app.supply.recall.RecallQueries;
-import com.jitrace.app.supply.part.SupplierCodeBatchRepository;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -11,11 +7,14 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.consent.SupplyConsentRequestService;
 import com.jitrace.app.supply.link.StandInOriginService;
+import com.jitrace.app.supply.part.SupplierCodeBatchRepository;
 import com.jitrace.app.supply.recall.RecallCoverage;
+import com.jitrace.app.supply.recall.RecallQueries;
 import com.jitrace.app.sync.projection.EntryCertifiedEvent;
 import com.jitrace.app.sync.projection.Projector;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.Set;
 
 /** Tells each maker whose pages a manufacturer's recall of supplied parts turns red. */
@@ -30,7 +29,14 @@ class ManufacturerRecallListener implements DomainEventListener {
     private final SupplyConsentRequestService supplyConsentRequestService;
 
     @Inject
-    ManufacturerRecallListener(Databases databases, OrganisationDirectory organisationDirectory, Projector projector, SupplierCodeBatchRepository supplierCodeBatchRepository, RecallQueries recallQueries, StandInOriginService standInOriginService, SupplyConsentRequestService supplyConsentRequestService) {
+    ManufacturerRecallListener(
+            Databases databases,
+            OrganisationDirectory organisationDirectory,
+            Projector projector,
+            SupplierCodeBatchRepository supplierCodeBatchRepository,
+            RecallQueries recallQueries,
+            StandInOriginService standInOriginService,
+            SupplyConsentRequestService supplyConsentRequestService) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.projector = projector;
@@ -59,8 +65,7 @@ class ManufacturerRecallListener implements DomainEventListener {
                 .isPresent()) {
             // a read model that is being rebuilt would not have the recall
             projector.follow(customer);
-            for (RecallCoverage recall :
-                    databases.readOnly(customer, () -> publishedAt(entry.blockTime()))) {
+            for (RecallCoverage recall : databases.readOnly(customer, () -> publishedAt(entry.blockTime()))) {
                 recall.items()
                         .forEach((ref, items) -> standInOriginService
                                 .originalsOf(ref, items)

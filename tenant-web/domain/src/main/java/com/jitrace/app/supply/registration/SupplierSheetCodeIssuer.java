@@ -1,19 +1,18 @@
 package com.jitrace.app.supply.registration;
 
-import jakarta.enterprise.context.Dependent;
-import com.jitrace.app.supply.part.SupplierCodeBatchRepository;
-import com.jitrace.app.supply.part.AllotmentLookup;
-import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.goods.serial.PrintedSerial;
-import com.jitrace.app.goods.code.QuotaReservation;
-import com.jitrace.app.goods.code.CodeOrderService;
-import com.jitrace.app.goods.code.CodeIssueJob;
-import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.adoption.SupplierLabelAdopter;
 import com.jitrace.app.goods.code.BatchRefGenerator;
+import com.jitrace.app.goods.code.CodeBatchRepository;
+import com.jitrace.app.goods.code.CodeIssueJob;
+import com.jitrace.app.goods.code.CodeOrderService;
+import com.jitrace.app.goods.code.QuotaReservation;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RefusalRollbackException;
+import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.supply.part.AllotmentLookup;
+import com.jitrace.app.supply.part.SupplierCodeBatchRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -31,7 +30,15 @@ class SupplierSheetCodeIssuer {
     private final SupplierLabelAdopter supplierLabelAdopter;
 
     @Inject
-    SupplierSheetCodeIssuer(UnitOfWork unitOfWork, QuotaReservation reserving, CodeIssueJob codeIssueJob, AllotmentLookup allotmentLookup, CodeBatchRepository codeBatchRepository, SupplierCodeBatchRepository supplierCodeBatchRepository, BatchRefGenerator batchRefGenerator, SupplierLabelAdopter supplierLabelAdopter) {
+    SupplierSheetCodeIssuer(
+            UnitOfWork unitOfWork,
+            QuotaReservation reserving,
+            CodeIssueJob codeIssueJob,
+            AllotmentLookup allotmentLookup,
+            CodeBatchRepository codeBatchRepository,
+            SupplierCodeBatchRepository supplierCodeBatchRepository,
+            BatchRefGenerator batchRefGenerator,
+            SupplierLabelAdopter supplierLabelAdopter) {
         this.reserving = reserving;
         this.codeIssueJob = codeIssueJob;
         this.allotmentLookup = allotmentLookup;
@@ -75,8 +82,7 @@ class SupplierSheetCodeIssuer {
                             new SupplierLabelAdopter.ForeignLabels(
                                     ref, target.part().gtin(), SupplierLabelAdopter.OF_MARKS, marks))
                     .ifPresent(fault -> {
-                        throw refused(
-                                fault.why().key(), fault.why().arguments().toArray());
+                        throw refused(fault.why().key(), fault.why().arguments().toArray());
                     });
         } else if (reserving.reserveWithoutIssue(who, ref, target.part().id(), plan.pieces(), "")
                 instanceof CodeOrderService.NotOrdered not) {

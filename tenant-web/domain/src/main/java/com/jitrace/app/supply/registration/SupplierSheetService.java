@@ -1,17 +1,16 @@
 package com.jitrace.app.supply.registration;
 
-import jakarta.enterprise.context.Dependent;
-import com.jitrace.app.sync.outbox.OutboxRepository;
-import com.jitrace.app.supply.registration.SupplierSheetService.SheetState;
-import com.jitrace.app.supply.registration.SupplierSheetService.ListedSheet;
-import com.jitrace.app.organisation.partner.PartnershipRepository;
-import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.PartLabel;
 import com.jitrace.app.supply.part.PartLabelPrinter;
+import com.jitrace.app.supply.registration.SupplierSheetService.ListedSheet;
+import com.jitrace.app.supply.registration.SupplierSheetService.SheetState;
+import com.jitrace.app.sync.outbox.OutboxRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -49,7 +48,13 @@ public class SupplierSheetService {
     private final PartLabelPrinter printer;
 
     @Inject
-    SupplierSheetService(UnitOfWork unitOfWork, ProductRepository productRepository, PartnershipRepository partnershipRepository, OutboxRepository outboxRepository, SupplierSheetRepository sheets, PartLabelPrinter printer) {
+    SupplierSheetService(
+            UnitOfWork unitOfWork,
+            ProductRepository productRepository,
+            PartnershipRepository partnershipRepository,
+            OutboxRepository outboxRepository,
+            SupplierSheetRepository sheets,
+            PartLabelPrinter printer) {
         this.productRepository = productRepository;
         this.partnershipRepository = partnershipRepository;
         this.outboxRepository = outboxRepository;
@@ -61,8 +66,8 @@ public class SupplierSheetService {
     /** Newest first. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     public List<ListedSheet> list(int offset) {
-        return unitOfWork.inTransaction(() ->
-                sheets.newest(offset, ROWS_MAX).stream().map(this::listed).toList());
+        return unitOfWork.inTransaction(
+                () -> sheets.newest(offset, ROWS_MAX).stream().map(this::listed).toList());
     }
 
     /** One file of labels as PDF; empty unless the sheet has one that begins at this index. */

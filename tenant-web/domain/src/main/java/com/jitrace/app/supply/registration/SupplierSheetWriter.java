@@ -1,27 +1,26 @@
 package com.jitrace.app.supply.registration;
 
-import java.util.Optional;
-import java.util.Map;
-import jakarta.enterprise.context.Dependent;
-import com.jitrace.chain.entry.ShipStatement;
-import com.jitrace.chain.entry.EventGoods;
-import com.jitrace.chain.entry.EventDetails;
-import com.jitrace.chain.entry.AuthorisableAct;
-import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RefusalRollbackException;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.StoredPartRecord;
+import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.table.SaveResult;
+import com.jitrace.chain.entry.AuthorisableAct;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.ShipStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Stores a supplier's sheet in one transaction. Its parts go to the chain once their batch is there, by {@link SupplierSheetListener}. */
@@ -37,7 +36,15 @@ class SupplierSheetWriter {
     private final EventPublisher eventPublisher;
 
     @Inject
-    SupplierSheetWriter(UnitOfWork unitOfWork, OrganisationDirectory organisationDirectory, SupplierSheetRecordReader supplierSheetRecordReader, PartRecordWriter partRecordWriter, Outbox outbox, SupplierSheetCodeIssuer supplierSheetCodeIssuer, SupplierSheetRepository sheets, EventPublisher eventPublisher) {
+    SupplierSheetWriter(
+            UnitOfWork unitOfWork,
+            OrganisationDirectory organisationDirectory,
+            SupplierSheetRecordReader supplierSheetRecordReader,
+            PartRecordWriter partRecordWriter,
+            Outbox outbox,
+            SupplierSheetCodeIssuer supplierSheetCodeIssuer,
+            SupplierSheetRepository sheets,
+            EventPublisher eventPublisher) {
         this.organisationDirectory = organisationDirectory;
         this.supplierSheetRecordReader = supplierSheetRecordReader;
         this.partRecordWriter = partRecordWriter;
@@ -56,8 +63,8 @@ class SupplierSheetWriter {
             return unitOfWork.inTransaction(() -> {
                 supplierSheetCodeIssuer.lock();
                 return run.whole(() -> {
-                    List<Long> submissions = new ArrayList<>(
-                            deliverAgain(unitOfWork.user(), brand, plan.deliveredAgain()));
+                    List<Long> submissions =
+                            new ArrayList<>(deliverAgain(unitOfWork.user(), brand, plan.deliveredAgain()));
                     if (!plan.added().isEmpty()) {
                         submissions.add(add(plan, ref, piecesMax));
                     }

@@ -1,36 +1,36 @@
 package com.jitrace.app.supply.trace;
 
-import java.util.stream.Stream;
-import java.util.Set;
-import jakarta.enterprise.context.Dependent;
-import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.PartQueries;
-import com.jitrace.app.sync.readmodel.InstalledPartRange;
-import com.jitrace.app.supply.hold.PartHoldRepository;
-import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.supply.hold.PartHold;
+import com.jitrace.app.supply.hold.PartHoldRepository;
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.source.PartSourceReader;
+import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.PartQueries;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Lists the held parts one by one, so that a storekeeper finds them by their labels. */
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
 public class HeldPartService {
     public static final int PARTS_MAX = 100_000;
-    private static final Set<String> NOT_IN_STORE = Set.of("", ItemState.ISSUED, ItemState.CANCELLED, ItemState.DESTROYED);
+    private static final Set<String> NOT_IN_STORE =
+            Set.of("", ItemState.ISSUED, ItemState.CANCELLED, ItemState.DESTROYED);
 
     /**
      * @param item like 7F3KQ/12
@@ -48,7 +48,14 @@ public class HeldPartService {
     private final TraceStartResolver starts;
 
     @Inject
-    HeldPartService(UnitOfWork unitOfWork, ReadModelQueries readModelQueries, PartHoldRepository partHoldRepository, PartQueries partQueries, PartSourceReader sources, ProductNameService productNameService, TraceStartResolver starts) {
+    HeldPartService(
+            UnitOfWork unitOfWork,
+            ReadModelQueries readModelQueries,
+            PartHoldRepository partHoldRepository,
+            PartQueries partQueries,
+            PartSourceReader sources,
+            ProductNameService productNameService,
+            TraceStartResolver starts) {
         this.readModelQueries = readModelQueries;
         this.partHoldRepository = partHoldRepository;
         this.partQueries = partQueries;

@@ -71,7 +71,7 @@ final class TraceStopReader {
                     .findFirst()
                     .ifPresent(state -> told.put(
                             place(ref, index),
-                            new Told(state, maker(makings, index), count(ref, records, index), lot(records, index))));
+                            new Told(state, maker(makings, index), count(records, index), lot(records, index))));
         }
     }
 
@@ -83,12 +83,10 @@ final class TraceStopReader {
                 .orElse("");
     }
 
-    private int count(String ref, List<StoredPartRecord> records, int index) {
-        return records.size() < PartRepository.ROWS_MAX
-                ? (int) records.stream()
-                        .filter(record -> record.first() <= index && index <= record.last())
-                        .count()
-                : partRepository.records(ref, index).size();
+    private static int count(List<StoredPartRecord> records, int index) {
+        return (int) records.stream()
+                .filter(record -> record.first() <= index && index <= record.last())
+                .count();
     }
 
     private static String lot(List<StoredPartRecord> records, int index) {

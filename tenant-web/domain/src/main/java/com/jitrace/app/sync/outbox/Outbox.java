@@ -171,15 +171,16 @@ public class Outbox {
     public record OnTheWay(String partyId, List<Statement> statements) {}
 
     /**
-     * The decisions that are not certified yet, oldest first. Sales, which can be many, are left out unless they may concern one of these items.
+     * Returns all decisions that are not certified yet, oldest first. Sales, which can be many, are left out unless they may concern one of these
+     * items. There is no limit, because the newest decision matters as much as the oldest.
      */
-    public List<OnTheWay> onTheirWay(List<BatchItems> items, int rowsMax) {
-        return outboxRepository.decisions(items, Math.min(rowsMax, PAGE_ROWS_MAX)).stream()
+    public List<OnTheWay> onTheirWay(List<BatchItems> items) {
+        return outboxRepository.decisions(items, Integer.MAX_VALUE).stream()
                 .map(parsed::get)
                 .toList();
     }
 
-    /** All of these decisions, if they are fewer than the limit. */
+    /** Returns the same decisions for a caller that can do without them, or nothing if they are not fewer than the limit. */
     public Optional<List<OnTheWay>> allOnTheirWay(List<BatchItems> items, int limit) {
         return Optional.of(outboxRepository.decisions(items, limit))
                 .filter(rows -> rows.size() < limit)

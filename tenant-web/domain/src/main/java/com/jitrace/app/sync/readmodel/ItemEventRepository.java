@@ -53,8 +53,8 @@ public class ItemEventRepository {
     }
 
     /** The steps of one item, oldest first. Each level of length is one range of the index, so the steps of other items are hardly read. */
-    List<ItemJourneyStep> of(String ref, int index, int rowsMax) {
-        return overlapping(ref, new ItemStateRun.Span(index, index), 0, rowsMax);
+    List<ItemJourneyStep> of(String ref, int index) {
+        return overlapping(ref, new ItemStateRun.Span(index, index), 0, Integer.MAX_VALUE);
     }
 
     /** The long steps that concern any of these items, oldest first. */

@@ -76,12 +76,6 @@ public class ReadModelQueries {
         return Optional.ofNullable(session.find(CertifiedBatch.class, ref));
     }
 
-    public List<CertifiedBatch> batches() {
-        return session.createQuery("from CertifiedBatch b order by b.leafIndex desc", CertifiedBatch.class)
-                .setMaxResults(ROWS_MAX)
-                .list();
-    }
-
     /** The batches of a product, ascending. */
     public List<CertifiedBatch> batchesOf(String product) {
         return session.createQuery(
@@ -92,7 +86,6 @@ public class ReadModelQueries {
 
     public List<CertifiedLicence> licences() {
         return session.createQuery("from CertifiedLicence l order by l.until, l.id", CertifiedLicence.class)
-                .setMaxResults(ROWS_MAX)
                 .list();
     }
 
@@ -265,9 +258,9 @@ public class ReadModelQueries {
                 .getFirst();
     }
 
-    /** The journey of one item, oldest step first. */
+    /** The whole journey of one item, oldest step first. It has no limit, because verdicts and rules depend on the newest steps. */
     public List<ItemJourneyStep> journey(String ref, int index) {
-        return itemEventRepository.of(ref, index, ROWS_MAX);
+        return itemEventRepository.of(ref, index);
     }
 
     /** The entries that commissioned or released some of these items, in the order of their first item. */

@@ -264,7 +264,7 @@ class SaleBatcherTest {
         BatchItems ends = new BatchItems(channel.ref(), IndexRanges.ofIndices(new int[] {0, 49}));
 
         List<Outbox.OnTheWay> pending = DATABASES.readOnly(
-                channel.shop().id(), () -> APPLICATION.the(Outbox.class).onTheirWay(List.of(ends), 10));
+                channel.shop().id(), () -> APPLICATION.the(Outbox.class).onTheirWay(List.of(ends)));
 
         assertThat(pending).hasSize(1);
     }

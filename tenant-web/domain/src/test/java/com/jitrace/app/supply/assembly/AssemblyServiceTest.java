@@ -20,6 +20,7 @@ import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.supply.recall.RecallService;
 import com.jitrace.app.supply.receiving.PartHoldService;
+import com.jitrace.app.testing.TestBacklog;
 import com.jitrace.app.testing.TestWorks;
 import com.jitrace.chain.entry.CountedPartsStatement;
 import com.jitrace.chain.entry.RecallScope;
@@ -70,6 +71,20 @@ class AssemblyServiceTest {
                         .getFirst()
                         .words())
                 .isEqualTo("torn");
+    }
+
+    @Test
+    void piecesOfAnItemBehindABacklogAreNotPickedAgain() {
+        stockSeals();
+        bill(4);
+        works.settle();
+        TestBacklog.fill(works.maker.id());
+
+        List<List<String>> faults = List.of(build(0, 4), build(1, 4));
+        works.settle();
+
+        assertThat(faults.getFirst()).isEmpty();
+        assertThat(faults.getLast()).contains("assembly.lot-short");
     }
 
     @Test

@@ -117,7 +117,7 @@ class SharedBatchesTest {
 
     private int pending(String ref, int item) {
         List<BatchItems> asked = List.of(new BatchItems(ref, IndexRanges.of(item, item)));
-        return databases.readOnly(shop, () -> outbox.onTheirWay(asked, 10)).size();
+        return databases.readOnly(shop, () -> outbox.onTheirWay(asked)).size();
     }
 
     private long sell(int item) {

@@ -3,6 +3,7 @@ package com.jitrace.app.web.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestBacklog;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.Reply;
@@ -69,6 +70,17 @@ class SparePartsIT {
         assertThat(replace(5, 1).status())
                 .as("the gate let it in while its maker was authorised")
                 .isEqualTo(200);
+    }
+
+    @Test
+    void aSecondRepairIsRefusedWhileTheFirstWaitsBehindABacklog() {
+        TestBacklog.fill(BRAND.organisation.id());
+        replace(0, 5).expect(200);
+
+        List<String> faults = replace(0, 6).faults();
+        TestApplication.running().settle();
+
+        assertThat(faults).containsExactly("repair.pending");
     }
 
     private Reply replace(int out, int in) {

@@ -1,23 +1,22 @@
 package com.jitrace.app.goods.movement.rule;
 
-import java.util.stream.Stream;
-import jakarta.enterprise.context.Dependent;
-import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.app.sync.readmodel.MovementStepQueries;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.app.goods.selection.SelectionBrandShare;
-import com.jitrace.app.goods.outcome.MovementRefusalReason;
-import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.MovementStepQueries;
 import com.jitrace.chain.entry.AuthorisableAct;
+import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** An item that its buyer has registered cannot be taken back until the owner gives it up, although its status in the read model is "sold". */
 @ApplicationScoped
@@ -38,8 +37,7 @@ class OwnerRule implements MovementRule {
 
     @Override
     public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
-        return MovementObstacle.refusals(
-                databases.inTransaction(self, () -> ownedAmong(movement.shares())));
+        return MovementObstacle.refusals(databases.inTransaction(self, () -> ownedAmong(movement.shares())));
     }
 
     private List<MovementObstacle> ownedAmong(List<SelectionBrandShare> shares) {
