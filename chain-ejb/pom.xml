@@ -38,7 +38,7 @@
           </execution>
           <execution>
             <id>real-nodes</id>
-            <phase>${withoutChecks}integration-test</phase>
+            <phase>${withoutTests}integration-test</phase>
             <goals><goal>integration-test</goal></goals>
             <configuration>
               <excludedGroups>computing</excludedGroups>
@@ -65,7 +65,7 @@
           <execution>
             <!-- a chain that lives in a test of the application -->
             <id>in-a-test</id>
-            <phase>${withoutChecks}package</phase><goals><goal>test-jar</goal></goals>
+            <phase>${withoutTests}package</phase><goals><goal>test-jar</goal></goals>
             <configuration>
               <includes>
                 <include>com/jitrace/chain/node/DirectOrdering.class</include>

@@ -17,21 +17,7 @@
       <modules><module>ear-web</module><module>ear</module><module>dist</module><module>acceptance</module></modules>
     </profile>
     <profile>
-      <id>rest</id>
-      <modules><module>ear-web</module><module>ear</module><module>dist</module><module>acceptance</module></modules>
-    </profile>
-    <profile>
       <id>full</id>
-      <modules><module>ear-web</module><module>ear</module><module>dist</module><module>acceptance</module></modules>
-    </profile>
-    <profile>
-      <id>one</id>
-      <activation><property><name>it.test</name></property></activation>
-      <modules><module>ear-web</module><module>ear</module><module>dist</module><module>acceptance</module></modules>
-    </profile>
-    <profile>
-      <id>tagged</id>
-      <activation><property><name>groups</name></property></activation>
       <modules><module>ear-web</module><module>ear</module><module>dist</module><module>acceptance</module></modules>
     </profile>
     <profile>

@@ -17,7 +17,7 @@
       <plugin>
         <!-- the contract suite that every pack's tests extend -->
         <artifactId>maven-jar-plugin</artifactId>
-        <executions><execution><phase>${withoutChecks}package</phase><goals><goal>test-jar</goal></goals><configuration><includes><include>com/jitrace/spi/contract/**</include></includes></configuration></execution></executions>
+        <executions><execution><phase>${withoutTests}package</phase><goals><goal>test-jar</goal></goals><configuration><includes><include>com/jitrace/spi/contract/**</include></includes></configuration></execution></executions>
       </plugin>
     </plugins>
   </build>

@@ -5,7 +5,7 @@
   <artifactId>dist</artifactId>
   <packaging>pom</packaging>
   <name>Archive</name>
-  <description>target/jitrace-VERSION.tar.gz: what an operator unpacks and starts with a JDK alone. Only ./mvnw -Pdist verify and runs by tag make it.</description>
+  <description>target/jitrace-VERSION.tar.gz: what an operator unpacks and starts with a JDK alone. Only ./mvnw -Pdist verify and .ci/test make it.</description>
   <dependencies>
     <!-- lib/launcher: the launcher's class path -->
     <dependency><groupId>com.jitrace</groupId><artifactId>launcher</artifactId></dependency>
@@ -87,12 +87,4 @@
       </plugin>
     </plugins>
   </build>
-  <profiles>
-    <profile>
-      <!-- -Dit.test=ArchiveIT finds what it tests; the other tests do not wait for it -->
-      <id>its-test</id>
-      <activation><property><name>it.test</name><value>ArchiveIT</value></property></activation>
-      <properties><its.withoutArchive>false</its.withoutArchive></properties>
-    </profile>
-  </profiles>
 </project>

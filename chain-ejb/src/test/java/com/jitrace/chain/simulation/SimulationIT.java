@@ -27,7 +27,7 @@ class SimulationIT {
         System.out.println("simulation: " + counts + "; " + seconds + " s on " + THREADS + " threads");
         red.ifPresent(r -> r.why().printStackTrace(System.out));
         assertThat(red)
-                .as("live it again with -Dit.test=SimulationIT -Dsimulation.seed="
+                .as("live it again with .ci/test -pl chain-ejb -am -Dit.test=SimulationIT -Dsimulation.seed="
                         + red.map(Seeds.Red::seed).orElse(0L))
                 .isEmpty();
     }

@@ -54,7 +54,7 @@ class CouncilIT {
                 "council, real signatures: " + tally + "; " + (System.nanoTime() - begun) / 1_000_000_000 + " s");
         red.ifPresent(r -> r.why().printStackTrace(System.out));
         assertThat(red)
-                .as("live it again with -Dit.test=CouncilIT -Dcouncil.seed=")
+                .as("live it again with .ci/test -pl chain-ejb -am -Dit.test=CouncilIT -Dcouncil.seed=")
                 .isEmpty();
     }
 

@@ -131,8 +131,7 @@
  * <p>The constants were chosen with a simpler model and seed 1. This command measures another seed:
  *
  * <pre>
- * ./mvnw verify -pl tenant-web/domain -am -Dseed=5830 -Dtest=none -Dit.test=SimulatedCityQuarterIT \
- *   -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
+ * .ci/test -pl tenant-web/domain -am -Dseed=5830 -Dit.test=SimulatedCityQuarterIT
  * </pre>
  *
  * <table>
