@@ -3,16 +3,20 @@ package com.jitrace.chain.node;
 import com.jitrace.chain.block.BlockBuilder;
 import com.jitrace.chain.block.ChainTip;
 import com.jitrace.chain.block.ExecutedBlock;
+import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.entry.BatchRefusal;
 import com.jitrace.chain.ledger.ActiveValidators;
 import com.jitrace.chain.ledger.Ledger;
+import com.jitrace.chain.node.peer.Peers;
 import com.jitrace.chain.node.propose.BatchOutcomeCache;
 import com.jitrace.chain.node.propose.BlockOrdering;
 import com.jitrace.chain.node.propose.PendingBatchPool;
 import com.jitrace.chain.signing.ParsedBatch;
 import java.lang.System.Logger.Level;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -41,6 +45,7 @@ final class BlockProposer implements Runnable {
     private final String proposer;
     private final InstantSource clock;
     private final PeerSync peers;
+    private final Peers connections;
     private final PeerVoteCollector votes;
     private Optional<Long> ledTerm = Optional.empty();
     private long proposedAt = Long.MIN_VALUE / 2;
@@ -57,6 +62,7 @@ final class BlockProposer implements Runnable {
             Ledger ledger,
             PeerSync peers) {
         this.peers = peers;
+        this.connections = parts.peers();
         this.votes = peers.votes();
         this.chain = chain;
         this.pool = pool;
@@ -95,9 +101,24 @@ final class BlockProposer implements Runnable {
         }
     }
 
+    /** Faulty validators could name a newer version to stop all others, so the node halts only when an honest one must be among them. */
+    private void haltIfOutdated() {
+        Set<String> newer = connections.withNewerVersion();
+        if (newer.isEmpty() || chain.haltReason().isPresent()) {
+            return;
+        }
+        ValidatorSet set = chain.setInForce();
+        List<String> validators =
+                set.names().stream().filter(newer::contains).sorted().toList();
+        if (validators.size() > set.faulty()) {
+            chain.halt("a newer version of JiTrace runs on " + String.join(", ", validators) + ": upgrade this node");
+        }
+    }
+
     /** Proposes at most one block. Returns false if there was nothing to do, or if it could not be done at present. */
     boolean step() throws InterruptedException {
         haltIfOrderingFailed();
+        haltIfOutdated();
         if (chain.haltReason().isPresent()) {
             // A leader that proposes nothing would block all other validators.
             ordering.leave();

@@ -6,12 +6,14 @@ import com.jitrace.chain.entry.MalformedStatementException;
 import com.jitrace.chain.epoch.EpochDocument;
 import com.jitrace.chain.epoch.EpochDocuments;
 import com.jitrace.chain.node.NodeIdentity;
+import com.jitrace.chain.node.peer.NodeFormat;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.tls.NodeCertificate;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -22,14 +24,38 @@ import java.util.Optional;
 
 /**
  * The files of a node's chain folder, except the blocks: {@code keys/vote.seed, keys/vote.<n>.seed, keys/vote-<epoch>.seed, keys/receipt.seed,
- * keys/tls.pem, epochs/<epoch>.json, lock}.
+ * keys/tls.pem, epochs/<epoch>.json, format, lock}.
  */
 public record ChainFolder(Path path) {
     private static final String KEYS = "keys";
     private static final String EPOCHS = "epochs";
+    private static final String FORMAT = "format";
 
-    /** Locks the chain until the channel is closed: only one process may open it at a time. */
+    /** Marks the files as those of this version, so that an older one refuses them. */
+    void markFormat() throws IOException {
+        if (format() < NodeFormat.VERSION) {
+            AtomicFileWriter.write(
+                    path.resolve(FORMAT + ".next"),
+                    (NodeFormat.VERSION + "\n").getBytes(StandardCharsets.UTF_8),
+                    path.resolve(FORMAT));
+        }
+    }
+
+    private int format() throws IOException {
+        Path file = path.resolve(FORMAT);
+        try {
+            return Files.exists(file) ? Integer.parseInt(Files.readString(file).strip()) : 1;
+        } catch (NumberFormatException e) {
+            throw new IOException(file + " is damaged: it must hold the number of the format", e);
+        }
+    }
+
+    /** Locks the chain until the channel is closed: only one process may open it at a time. The files of a newer version are refused. */
     FileChannel lock() throws IOException {
+        if (format() > NodeFormat.VERSION) {
+            throw new IOException("the chain in " + path + " was written by a newer version of JiTrace:"
+                    + " run that version, or restore the backup from before the upgrade");
+        }
         Path file = path.resolve("lock");
         FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {

@@ -68,6 +68,7 @@ public final class ChainNode implements AutoCloseable {
             throws IOException {
         ChainFolder own = new ChainFolder(folder);
         Genesis genesis = genesis(settings, folder, own.voteKey());
+        own.markFormat();
         EpochDocuments epochs = own.epochs(genesis);
         NodeIdentity identity = own.identity(genesis, epochs);
         Optional<ChainNodeAddresses> network =

@@ -35,6 +35,7 @@ abstract class Cluster {
 
     final List<Member> members = new ArrayList<>();
     final Set<String> cut = new HashSet<>();
+    final Set<String> upgraded = new HashSet<>();
     final List<byte[]> order = new ArrayList<>();
     private final List<Long> terms = new ArrayList<>();
     final List<Runnable> network = new ArrayList<>();
@@ -141,6 +142,11 @@ abstract class Cluster {
                     .map(VerificationKey::name)
                     .filter(n -> !n.equals(name))
                     .toList();
+        }
+
+        @Override
+        public Set<String> withNewerVersion() {
+            return upgraded;
         }
 
         @Override

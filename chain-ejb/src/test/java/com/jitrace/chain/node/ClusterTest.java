@@ -55,6 +55,22 @@ class ClusterTest extends Cluster {
     }
 
     @Test
+    void oneValidatorThatNamesANewerVersionStopsNobodyButTwoDo() throws InterruptedException {
+        upgraded.addAll(List.of("v4", "a follower"));
+        cut.add("v4");
+        turns(5);
+        SignedBatch batch = submitted("v1", "brand");
+        turns(10);
+        assertThat(isFinal("v1", batch)).isTrue();
+
+        upgraded.add("v3");
+        cut.add("v3");
+        turns(1);
+        assertThat(member("v1").node().head().haltReason())
+                .contains("a newer version of JiTrace runs on v3, v4: upgrade this node");
+    }
+
+    @Test
     void aNodeThatWasAwayCatchesUpByReplayWithoutItsOwnVotes() throws InterruptedException {
         turns(5);
         cut.add("v4");

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.node.peer.NodeFormat;
 import com.jitrace.chain.tls.MutualTls;
 import com.jitrace.chain.tls.NodeCertificate;
 import java.io.BufferedOutputStream;
@@ -57,9 +59,10 @@ class TlsIT {
     /** In one write: the node may hang up after the first bytes, and a later write would fail. */
     private static void greet(Socket socket, String chainId, String name) throws IOException {
         DataOutputStream out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
-        out.writeUTF("jitrace/v1/peer");
+        out.writeUTF("jitrace/v" + NodeFormat.VERSION + "/peer");
         out.writeUTF(chainId);
         out.writeUTF(name);
+        out.writeInt(ChainLimits.RULES_VERSION);
         out.flush();
     }
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("benchmark")
 class AvailabilityIT {
     private static final String HOST = "127.0.0.1";
+    private static final String UPGRADE = "upgrade";
     private static final String FAILOVER = "failover";
     private static final int ANSWER_MILLIS_MAX = 2_000;
     private static final int RECALL_MILLIS_MAX = 1_000;
@@ -44,7 +45,7 @@ class AvailabilityIT {
 
     @Test
     @Timeout(value = 1, unit = TimeUnit.HOURS) // four starts
-    void scansAreAnsweredThroughAnUpgradeAFailoverAndAKilledNode() throws Exception {
+    void scansAreAnsweredAfterAnUpgradeAndThroughAFailoverAndAKilledNode() throws Exception {
         DataFolder.delete(war);
         run("cp", "-a", war.resolveSibling("jitrace").toString(), war.toString());
         try (ReplicatedDatabase database = new ReplicatedDatabase();
@@ -88,7 +89,7 @@ class AvailabilityIT {
             try (trade) {
                 trade.awaitSales();
                 recall(brand, codes.size() - 2, codes.get(codes.size() - 2), second);
-                upgrade(trade, database, List.of(second, first));
+                upgrade(trade, database, List.of(first, second));
                 failOver(trade, database, first);
                 trade.begin("killed node");
                 second.process().killEverything();
@@ -127,16 +128,17 @@ class AvailabilityIT {
                     folder.resolve("V9000__next_release.sql"),
                     "ALTER TABLE " + set.getValue() + " ADD COLUMN of_next_release INT NOT NULL DEFAULT 0;");
         }
+        trade.begin(UPGRADE);
+        nodes.forEach(WebNode::close);
         for (WebNode node : nodes) {
-            trade.begin("upgrade " + (nodes.indexOf(node) + 1));
-            node.close();
             node.start(false);
-            assertThat(database.query(
-                            "SELECT table_name FROM information_schema.columns WHERE column_name = 'of_next_release'"))
-                    .containsAll(tables.values());
-            trade.awaitScans(20);
-            trade.awaitSales();
         }
+        trade.awaitSales();
+        trade.begin("upgraded");
+        trade.awaitScans(20);
+        assertThat(database.query(
+                        "SELECT table_name FROM information_schema.columns WHERE column_name = 'of_next_release'"))
+                .containsAll(tables.values());
     }
 
     private void failOver(SteadyTrade trade, ReplicatedDatabase database, WebNode node) throws Exception {
@@ -163,13 +165,15 @@ class AvailabilityIT {
                     .isTrue();
         }
         assertThat(trade.scans())
-                .filteredOn(scan -> scan.millis() > ANSWER_MILLIS_MAX || !isRight(scan))
+                .filteredOn(scan ->
+                        (scan.millis() > ANSWER_MILLIS_MAX && !scan.phase().equals(UPGRADE)) || !isRight(scan))
                 .isEmpty();
         assertThat(trade.scans()).anyMatch(scan -> scan.answer().equals("good page 503 UNAVAILABLE"));
     }
 
     private static boolean isRight(SteadyTrade.Scan scan) {
         return scan.answer().matches("recalled \\w+ 200 RECALLED|good \\w+ 200 (OPEN|REPEATED)")
+                || (scan.phase().equals(UPGRADE) && scan.answer().matches("\\w+ \\w+ 50[24] -"))
                 || (scan.phase().equals(FAILOVER) && scan.answer().matches("good (page 503|json 200) UNAVAILABLE"));
     }
 

@@ -36,9 +36,8 @@ final class PeerMessageCodec {
     private static final int BLOCKS = 3;
     private static final int OFFER = 4;
     private static final int ANSWERS = 5;
-    private static final String RECEIVED = "received";
-    private static final String COMPLAINT = "complaint";
-    private static final String RULES = "rules";
+    private static final int RECEIVED = 6;
+    private static final int COMPLAINT = 7;
 
     private PeerMessageCodec() {}
 
@@ -52,68 +51,40 @@ final class PeerMessageCodec {
     }
 
     static byte[] encode(PeerMessage message) {
-        return written(
-                switch (message) {
-                    case PeerMessage.Received block ->
-                        wrapped(RECEIVED, block.term() + " " + block.height() + " " + block.hash());
-                    case PeerMessage.Complaint complaint ->
-                        wrapped(
-                                COMPLAINT,
-                                complaint.leader() + " " + complaint.fault().name());
-                    case PeerMessage.KnownRules rules -> wrapped(RULES, Integer.toString(rules.version()));
-                    default -> message;
-                });
-    }
-
-    /** Released nodes hang up on an unknown kind of message, but ignore an answer about an unknown batch. So further kinds travel as such answers. */
-    private static PeerMessage wrapped(String kind, String fields) {
-        return new PeerMessage.Answers(Map.of(kind, new BatchRefusal(RefusalReason.LIMIT, -1, fields)));
-    }
-
-    private static PeerMessage unwrapped(Map<String, BatchRefusal> refusals) {
-        if (refusals.containsKey(RECEIVED)) {
-            String[] fields = fields(refusals.get(RECEIVED), 3);
-            return new PeerMessage.Received(Long.parseLong(fields[0]), Long.parseLong(fields[1]), fields[2]);
-        } else if (refusals.containsKey(RULES)) {
-            return new PeerMessage.KnownRules(Integer.parseInt(fields(refusals.get(RULES), 1)[0]));
-        } else if (refusals.containsKey(COMPLAINT)) {
-            String[] fields = fields(refusals.get(COMPLAINT), 2);
-            return new PeerMessage.Complaint(fields[0], LeaderFault.valueOf(fields[1]));
-        }
-        return new PeerMessage.Answers(refusals);
-    }
-
-    private static String[] fields(BatchRefusal wrapper, int count) {
-        String[] fields = wrapper.detail().split(" ", count);
-        if (fields.length < count || wrapper.detail().length() > DETAIL_BYTES_MAX) {
-            throw MalformedStatementException.form("not " + count + " short fields");
-        }
-        return fields;
-    }
-
-    private static byte[] written(PeerMessage message) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
-            if (message instanceof PeerMessage.Standing standing) {
+            write(out, message);
+        } catch (IOException e) {
+            throw new IllegalStateException("memory does not fail", e);
+        }
+        return bytes.toByteArray();
+    }
+
+    private static void write(DataOutputStream out, PeerMessage message) throws IOException {
+        switch (message) {
+            case PeerMessage.Standing standing -> {
                 out.writeByte(STANDING);
                 out.writeLong(standing.height());
-                write(out, standing.certificate().orElse("").getBytes(StandardCharsets.UTF_8));
+                write(out, standing.certificate().orElse(""));
                 out.writeLong(standing.clock());
-                write(out, standing.vote().orElse("").getBytes(StandardCharsets.UTF_8));
+                write(out, standing.vote().orElse(""));
                 out.writeLong(standing.asks());
                 out.writeLong(standing.answers());
-            } else if (message instanceof PeerMessage.Ask ask) {
+            }
+            case PeerMessage.Ask ask -> {
                 out.writeByte(ASK);
                 out.writeLong(ask.fromHeight());
-            } else if (message instanceof PeerMessage.Blocks blocks) {
+            }
+            case PeerMessage.Blocks blocks -> {
                 out.writeByte(BLOCKS);
                 out.writeInt(blocks.blocks().size());
                 for (PeerMessage.Certified block : blocks.blocks()) {
                     write(out, block.body());
-                    write(out, block.note().getBytes(StandardCharsets.UTF_8));
+                    write(out, block.note());
                 }
                 write(out, blocks.waiting().orElse(new byte[0]));
-            } else if (message instanceof PeerMessage.Offer offer) {
+            }
+            case PeerMessage.Offer offer -> {
                 out.writeByte(OFFER);
                 out.writeInt(offer.batches().size());
                 for (SignedBatch batch : offer.batches()) {
@@ -121,21 +92,34 @@ final class PeerMessageCodec {
                     leaves.addAll(batch.entries());
                     write(out, BlockBody.encode(leaves));
                 }
-            } else if (message instanceof PeerMessage.Answers answers) {
+            }
+            case PeerMessage.Answers answers -> {
                 out.writeByte(ANSWERS);
                 out.writeInt(answers.refusals().size());
                 for (Map.Entry<String, BatchRefusal> refusal :
                         answers.refusals().entrySet()) {
-                    write(out, refusal.getKey().getBytes(StandardCharsets.UTF_8));
-                    write(out, refusal.getValue().reason().name().getBytes(StandardCharsets.UTF_8));
+                    write(out, refusal.getKey());
+                    write(out, refusal.getValue().reason().name());
                     out.writeInt(refusal.getValue().entry());
-                    write(out, shortened(refusal.getValue().detail()).getBytes(StandardCharsets.UTF_8));
+                    write(out, shortened(refusal.getValue().detail()));
                 }
             }
-        } catch (IOException e) {
-            throw new IllegalStateException("memory does not fail", e);
+            case PeerMessage.Received block -> {
+                out.writeByte(RECEIVED);
+                out.writeLong(block.term());
+                out.writeLong(block.height());
+                write(out, block.hash());
+            }
+            case PeerMessage.Complaint complaint -> {
+                out.writeByte(COMPLAINT);
+                write(out, complaint.leader());
+                write(out, complaint.fault().name());
+            }
         }
-        return bytes.toByteArray();
+    }
+
+    private static void write(DataOutputStream out, String text) throws IOException {
+        write(out, text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String shortened(String detail) {
@@ -169,6 +153,8 @@ final class PeerMessageCodec {
             case BLOCKS -> blocks(in);
             case OFFER -> offer(in);
             case ANSWERS -> answers(in);
+            case RECEIVED -> new PeerMessage.Received(in.readLong(), in.readLong(), shortText(in));
+            case COMPLAINT -> new PeerMessage.Complaint(shortText(in), LeaderFault.valueOf(shortText(in)));
             default -> throw new IOException("no message is of kind " + kind);
         };
     }
@@ -197,7 +183,7 @@ final class PeerMessageCodec {
             RefusalReason reason = RefusalReason.valueOf(text(in));
             refusals.put(batchId, new BatchRefusal(reason, in.readInt(), text(in)));
         }
-        return unwrapped(refusals);
+        return new PeerMessage.Answers(refusals);
     }
 
     private static int count(DataInputStream in) throws IOException {
@@ -222,5 +208,14 @@ final class PeerMessageCodec {
 
     private static String text(DataInputStream in) throws IOException {
         return new String(bytes(in), StandardCharsets.UTF_8);
+    }
+
+    /** The receiver keeps these texts, so a peer must not be able to fill its memory with them. */
+    private static String shortText(DataInputStream in) throws IOException {
+        String text = text(in);
+        if (text.length() > DETAIL_BYTES_MAX) {
+            throw new IOException("a text of " + text.length() + " characters");
+        }
+        return text;
     }
 }

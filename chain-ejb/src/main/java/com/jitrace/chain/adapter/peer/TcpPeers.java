@@ -1,10 +1,11 @@
 package com.jitrace.chain.adapter.peer;
 
-import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.node.peer.NodeFormat;
 import com.jitrace.chain.node.peer.PeerMessage;
 import com.jitrace.chain.node.peer.Peers;
 import com.jitrace.chain.tls.MutualTls;
 import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -20,19 +21,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLSocket;
 
 /**
- * The other nodes over TCP, with one connection in each direction. The connecting node sends {@code jitrace/v1/peer}, the chain's id and its own
- * name; then messages follow as uint32 BE length ‖ bytes ({@link PeerMessageCodec}). Connections use mutual TLS if certificates are configured. Without
+ * The other nodes over TCP, with one connection in each direction. The connecting node sends a {@link PeerGreeting};
+ * then messages follow as uint32 BE length ‖ bytes ({@link PeerMessageCodec}). Connections use mutual TLS if certificates are configured. Without
  * certificates only the loopback address is allowed.
  */
 public final class TcpPeers implements Peers {
     private static final System.Logger LOG = System.getLogger(TcpPeers.class.getName());
-    private static final String HELLO = "jitrace/v1/peer";
     private static final String NEED_CERTIFICATES =
             "nodes on other machines need certificates (chain.jar certificate): ";
     private static final int CONNECT_MILLIS_MAX = 1_000;
@@ -80,7 +82,7 @@ public final class TcpPeers implements Peers {
     private final Map<String, PeerSendQueue> lanes = new ConcurrentSkipListMap<>();
     private Map<String, InetSocketAddress> others = Map.of();
     private final Map<Socket, String> incoming = new HashMap<>();
-    private final Map<String, Integer> rules = new ConcurrentHashMap<>();
+    private final Map<String, PeerGreeting> greetings = new ConcurrentHashMap<>();
     private Optional<Thread> acceptor = Optional.empty();
     private boolean closed;
 
@@ -169,12 +171,8 @@ public final class TcpPeers implements Peers {
                 socket.setSoTimeout(HELLO_MILLIS_MAX);
                 shown = settings.tls().get().call(socket, name);
             }
-            DataOutputStream out = new DataOutputStream(shown.getOutputStream());
-            out.writeUTF(HELLO);
-            out.writeUTF(settings.chainId());
-            out.writeUTF(settings.self());
-            out.write(PeerMessageCodec.framed(new PeerMessage.KnownRules(ChainLimits.RULES_VERSION)));
-            out.flush();
+            PeerGreeting.of(settings.chainId(), settings.self())
+                    .write(new DataOutputStream(new BufferedOutputStream(shown.getOutputStream())));
             return shown;
         } catch (IOException e) {
             socket.close();
@@ -237,15 +235,18 @@ public final class TcpPeers implements Peers {
                     : Optional.empty();
             DataInputStream in = new DataInputStream(new BufferedInputStream(
                     shown.<Socket>map(s -> s).orElse(socket).getInputStream()));
-            String name = greeted(in);
+            PeerGreeting greeting = greeted(in);
+            String name = greeting.name();
             if (shown.isPresent()) {
                 settings.tls().get().mustBe(name, shown.get());
             }
             if (!known(socket, name)) {
                 throw new IOException("not a peer any more: " + name);
             }
+            if (!isUnderstood(greeting)) {
+                return;
+            }
             socket.setSoTimeout(0);
-            rules.remove(name);
             while (true) {
                 int length = in.readInt();
                 if (length < 1 || length > PeerMessageCodec.MESSAGE_BYTES_MAX) {
@@ -271,10 +272,6 @@ public final class TcpPeers implements Peers {
 
     /** If a message makes this node fail, the connection must survive, or the peer would not be heard any more. */
     private void hand(Listener listener, String name, PeerMessage message) {
-        if (message instanceof PeerMessage.KnownRules known) {
-            rules.put(name, known.version());
-            return;
-        }
         try {
             listener.heard(name, message);
         } catch (RuntimeException e) {
@@ -282,14 +279,25 @@ public final class TcpPeers implements Peers {
         }
     }
 
-    private String greeted(DataInputStream in) throws IOException {
-        String hello = in.readUTF();
-        String chain = in.readUTF();
-        String name = in.readUTF();
-        if (!hello.equals(HELLO) || !chain.equals(settings.chainId()) || !lanes.containsKey(name)) {
-            throw new IOException("not a peer of this chain: " + name);
+    private PeerGreeting greeted(DataInputStream in) throws IOException {
+        PeerGreeting greeting = PeerGreeting.read(in);
+        if (!greeting.chainId().equals(settings.chainId()) || !lanes.containsKey(greeting.name())) {
+            throw new IOException("not a peer of this chain: " + greeting.name());
         }
-        return name;
+        return greeting;
+    }
+
+    /** A peer of another version connects again and again, so it is logged only the first time. */
+    private boolean isUnderstood(PeerGreeting greeting) {
+        boolean isNew = !greeting.equals(greetings.put(greeting.name(), greeting));
+        if (isNew && greeting.format() != NodeFormat.VERSION) {
+            LOG.log(
+                    Level.ERROR,
+                    "{0} runs {1} version of JiTrace and is ignored: run the same version on all nodes",
+                    greeting.name(),
+                    greeting.format() > NodeFormat.VERSION ? "a newer" : "an older");
+        }
+        return greeting.format() == NodeFormat.VERSION;
     }
 
     @Override
@@ -299,7 +307,15 @@ public final class TcpPeers implements Peers {
 
     @Override
     public int rulesOf(String name) {
-        return rules.getOrDefault(name, 0);
+        return Optional.ofNullable(greetings.get(name)).map(PeerGreeting::rules).orElse(0);
+    }
+
+    @Override
+    public Set<String> withNewerVersion() {
+        return greetings.values().stream()
+                .filter(greeting -> greeting.format() > NodeFormat.VERSION)
+                .map(PeerGreeting::name)
+                .collect(Collectors.toSet());
     }
 
     @Override

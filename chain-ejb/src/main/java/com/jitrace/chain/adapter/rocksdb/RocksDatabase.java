@@ -29,9 +29,6 @@ final class RocksDatabase implements AutoCloseable {
 
     private static final int BLOOM_BITS = 10;
 
-    /** The newest that RocksDB 9 reads, so that release 0.4 still opens the state after a rollback. */
-    private static final int TABLE_FORMAT = 6;
-
     private static final double MEMTABLE_BLOOM_SHARE = 0.05;
     private static final String AGAIN =
             "It can be made again from the blocks: stop the node, remove its folder chain/state, start the node";
@@ -79,7 +76,6 @@ final class RocksDatabase implements AutoCloseable {
                 .setMemtablePrefixBloomSizeRatio(MEMTABLE_BLOOM_SHARE)
                 .setMemtableWholeKeyFiltering(true)
                 .setTableFormatConfig(new BlockBasedTableConfig()
-                        .setFormatVersion(TABLE_FORMAT)
                         .setBlockCache(new LRUCache(CACHE_BYTES))
                         .setFilterPolicy(new BloomFilter(BLOOM_BITS)));
         try {

@@ -16,6 +16,7 @@
  *   <tr><td>{@code ratis/} <td>Raft's order of blocks that are not final yet
  *   <tr><td>{@code keys/} <td>seeds of vote and receipt keys, {@code tls.pem}
  *   <tr><td>{@code genesis.json}, {@code network.json} <td>the chain's first document; where the nodes are
+ *   <tr><td>{@code format} <td>the version of these files, as a decimal number; 1 if the file is missing
  *   <tr><td>{@code epochs/<n>.json}, {@code evidence/} <td>epoch documents; double signatures
  * </table>
  *

@@ -72,7 +72,4 @@ public sealed interface PeerMessage {
 
     /** The sender wants another leader than this one. */
     record Complaint(String leader, LeaderFault fault) implements PeerMessage {}
-
-    /** The newest version of the rules that the sender knows; the first message of each connection. */
-    record KnownRules(int version) implements PeerMessage {}
 }

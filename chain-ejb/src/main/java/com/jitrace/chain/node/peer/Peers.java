@@ -1,6 +1,7 @@
 package com.jitrace.chain.node.peer;
 
 import java.util.List;
+import java.util.Set;
 
 /** The other nodes that can be reached at present. Messages may be lost, delayed, repeated or reordered. */
 public interface Peers extends AutoCloseable {
@@ -18,6 +19,11 @@ public interface Peers extends AutoCloseable {
     /** The version of the rules that this node named when it last connected; 0 if it named none. */
     default int rulesOf(String name) {
         return 0;
+    }
+
+    /** The nodes that named a newer {@link NodeFormat} when they last connected. Their messages are not heard. */
+    default Set<String> withNewerVersion() {
+        return Set.of();
     }
 
     /** Sends a message without waiting for its delivery. */

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.node.peer.NodeFormat;
 import com.jitrace.chain.node.peer.PeerMessage;
 import com.jitrace.chain.wiring.OwnPorts;
+import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -116,7 +118,9 @@ class TcpPeersTest {
         try (TcpPeers peers = peers("v1", here, "v2", free())) {
             assertThat(peers.names()).containsExactly("v2");
             for (String[] hello : new String[][] {
-                {"jitrace/v1/peer", CHAIN, "v9"}, {"jitrace/v1/peer", "d".repeat(64), "v2"}, {"hello", CHAIN, "v2"}
+                {hello(NodeFormat.VERSION), CHAIN, "v9"},
+                {hello(NodeFormat.VERSION), "d".repeat(64), "v2"},
+                {"hello", CHAIN, "v2"}
             }) {
                 try (Socket socket = new Socket(here.getAddress(), here.getPort())) {
                     assertThat(hungUp(socket, hello))
@@ -126,6 +130,24 @@ class TcpPeersTest {
             }
             assertThat(heard).isEmpty();
         }
+    }
+
+    @Test
+    void aPeerOfAnotherVersionIsNotHeardAndANewerOneIsNamed() throws Exception {
+        InetSocketAddress here = free();
+        try (TcpPeers peers = peers("v1", here, "v2", free())) {
+            for (int format : new int[] {NodeFormat.VERSION + 1, NodeFormat.VERSION - 1}) {
+                try (Socket socket = new Socket(here.getAddress(), here.getPort())) {
+                    assertThat(hungUp(socket, hello(format), CHAIN, "v2")).isTrue();
+                }
+                assertThat(peers.withNewerVersion().contains("v2")).isEqualTo(format > NodeFormat.VERSION);
+            }
+            assertThat(heard).isEmpty();
+        }
+    }
+
+    private static String hello(int format) {
+        return "jitrace/v" + format + "/peer";
     }
 
     /** The set of validators changes while the node runs. */
@@ -165,10 +187,12 @@ class TcpPeersTest {
     /** If the server closes the connection early, writing already fails. */
     private static boolean hungUp(Socket socket, String... hello) {
         try {
-            DataOutputStream out = new DataOutputStream(socket.getOutputStream());
+            // in one write, because the node may hang up after the first bytes
+            DataOutputStream out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
             for (String word : hello) {
                 out.writeUTF(word);
             }
+            out.writeInt(ChainLimits.RULES_VERSION);
             byte[] message = PeerMessageCodec.encode(new PeerMessage.Ask(1));
             out.writeInt(message.length);
             out.write(message);

@@ -85,7 +85,7 @@ final class UpgradeCommand {
 
     private static void sayWhatIsLeft(UnpackedInstallation installation, Path next, Consumer<String> say) {
         Path root = installation.root();
-        say.accept("Left to do, on one web node at a time:");
+        say.accept("Left to do on each web node and validator. Stop all of them before you start the first:");
         if (RunningLauncher.of(installation.settings().home()).isPresent()) {
             say.accept("  systemctl stop jitrace     (or bin/jitrace stop)");
         }

@@ -36,8 +36,8 @@ class DatabaseStartup {
         this.catchUpState = catchUpState;
     }
 
-    /** @param othersMayServe a lone node opens its port before it migrates, because nobody else answers meanwhile */
-    void prepare(boolean othersMayServe) {
+    /** The organisations' databases are migrated after the port has opened, so that an upgrade pauses only briefly. */
+    void prepare() {
         databaseProvisioner.provisionControl();
         // made here, because its default is in the control database and a use case could ask for it inside a
         // transaction
@@ -46,9 +46,7 @@ class DatabaseStartup {
                 "the chain uses version {0} of the rules",
                 rules.get().version());
         chainIdentityGuard.check();
-        if (databaseUpgrader.begin() && othersMayServe) {
-            databaseUpgrader.migrateBrands();
-        }
+        databaseUpgrader.begin();
         catchUp();
     }
 

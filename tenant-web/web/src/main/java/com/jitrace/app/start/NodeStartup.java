@@ -44,7 +44,7 @@ class NodeStartup {
         // on Payara Micro and in another one in the EAR, and a name that does not fit ends the deployment.
         LOG.log(Level.INFO, "the chain is at height {0}", chain.head().height());
         settings.monitoring().ifPresent(this::openMonitoring);
-        databaseStartup.prepare(!chain.rulesOfPeers().isEmpty());
+        databaseStartup.prepare();
         restoreAndKeyChangeFinisher.finish();
     }
 

@@ -3,6 +3,7 @@ package com.jitrace.app.start;
 import com.jitrace.app.organisation.key.MasterKeyChecker;
 import com.jitrace.app.organisation.tenancy.DatabaseDeadline;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.NewerSchemaGuard;
 import com.jitrace.app.sync.projection.CatchUpState;
 import com.jitrace.app.web.monitoring.HealthResponses;
 import com.jitrace.chain.gateway.ChainGateway;
@@ -30,6 +31,7 @@ public class ReadinessCheck implements HealthCheck {
     private final Databases databases;
     private final DatabaseDeadline.Limit limit;
     private final DatabasePingQueries databasePingQueries;
+    private final NewerSchemaGuard newerSchemaGuard;
 
     @Inject
     ReadinessCheck(
@@ -39,7 +41,8 @@ public class ReadinessCheck implements HealthCheck {
             StartupState startupState,
             Databases databases,
             DatabaseDeadline.Limit limit,
-            DatabasePingQueries databasePingQueries) {
+            DatabasePingQueries databasePingQueries,
+            NewerSchemaGuard newerSchemaGuard) {
         this.limit = limit;
         this.databases = databases;
         this.masterKeyChecker = masterKeyChecker;
@@ -47,6 +50,7 @@ public class ReadinessCheck implements HealthCheck {
         this.catchUpState = catchUpState;
         this.startupState = startupState;
         this.databasePingQueries = databasePingQueries;
+        this.newerSchemaGuard = newerSchemaGuard;
     }
 
     @Override
@@ -105,6 +109,9 @@ public class ReadinessCheck implements HealthCheck {
     }
 
     private String database() {
+        if (newerSchemaGuard.isOutdated()) {
+            return NewerSchemaGuard.SENTENCE;
+        }
         try {
             databases.readOnlyControl(databasePingQueries::ping);
             return "ok";

@@ -1,6 +1,5 @@
 package com.jitrace.app.consumer.scananalysis;
 
-import com.jitrace.app.organisation.tenancy.DatabaseUpgrader;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
@@ -14,18 +13,15 @@ class ChannelMapBackfillTask implements ScheduledTask {
     private static final int PORTIONS_PER_RUN_MAX = 200;
 
     private final Databases databases;
-    private final DatabaseUpgrader databaseUpgrader;
     private final ChannelMapTotalQueries.Factory channelSumQueriesFactory;
     private final ChannelMapTotalsRepository.Factory channelSumRepositoryFactory;
 
     @Inject
     ChannelMapBackfillTask(
             Databases databases,
-            DatabaseUpgrader databaseUpgrader,
             ChannelMapTotalQueries.Factory channelSumQueriesFactory,
             ChannelMapTotalsRepository.Factory channelSumRepositoryFactory) {
         this.databases = databases;
-        this.databaseUpgrader = databaseUpgrader;
         this.channelSumQueriesFactory = channelSumQueriesFactory;
         this.channelSumRepositoryFactory = channelSumRepositoryFactory;
     }
@@ -37,9 +33,6 @@ class ChannelMapBackfillTask implements ScheduledTask {
 
     @Override
     public void run(OrganisationId organisation) {
-        if (databaseUpgrader.isOlderNodeRunning()) {
-            return;
-        }
         for (int portion = 0; portion < PORTIONS_PER_RUN_MAX; portion++) {
             if (Thread.currentThread().isInterrupted()
                     || databases.inTransaction(organisation, channelSumRepositoryFactory::addPortion)) {

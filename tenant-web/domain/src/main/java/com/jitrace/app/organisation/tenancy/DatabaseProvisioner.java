@@ -24,6 +24,7 @@ public class DatabaseProvisioner {
     private final DatabaseServers servers;
     private final DatabasePlacements databasePlacements;
     private volatile @Nullable SchemaVersions newest;
+    private volatile int newestOfControl;
 
     @Inject
     DatabaseProvisioner(DatabaseServers servers, DatabasePlacements databasePlacements) {
@@ -35,6 +36,7 @@ public class DatabaseProvisioner {
     public void provisionControl() {
         createWithRole(DatabasePlacement.CONTROL);
         migrate(DatabasePlacement.CONTROL, "control", "flyway_schema_history");
+        newestOfControl = newest("control");
         refuseTooNewTables();
         databasePlacements.registerServers();
     }
@@ -161,8 +163,6 @@ public class DatabaseProvisioner {
                 .table(historyTable)
                 .baselineOnMigrate(true)
                 .baselineVersion("0")
-                // those of a newer version only add, unless the control database says otherwise
-                .ignoreMigrationPatterns("*:future")
                 .load();
     }
 
@@ -172,16 +172,23 @@ public class DatabaseProvisioner {
 
     private void refuseTooNewTables() {
         try (Connection control = connect(DatabasePlacement.CONTROL)) {
-            int needed = Integer.parseInt(
-                    SchemaCloneScript.column(control, "SELECT oldest_program FROM organisation_schema", 1)
-                            .getFirst());
-            if (needed > newest("control")) {
-                throw new StartRefusedException(
-                        "The databases were upgraded by a newer version of JiTrace, which has removed what this one needs:"
-                                + " start that version again, or restore the backup from before the upgrade");
+            if (isOfNewerVersion(control)) {
+                throw new StartRefusedException(NewerSchemaGuard.SENTENCE);
             }
         } catch (SQLException e) {
             throw new IllegalStateException("the control database cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** Whether the control database names a migration that this program lacks, of its own tables or of the organisations'. */
+    boolean isOfNewerVersion(Connection control) throws SQLException {
+        try (Statement statement = control.createStatement();
+                ResultSet row = statement.executeQuery(
+                        "SELECT organisation_version, read_model_version, (SELECT MAX(CAST(version AS UNSIGNED))"
+                                + " FROM flyway_schema_history) AS control_version FROM organisation_schema")) {
+            return row.next()
+                    && (row.getInt("control_version") > newestOfControl
+                            || SchemaVersions.read(row).isNewerThan(newest()));
         }
     }
 

@@ -48,11 +48,13 @@ public class DueOrganisationWorker implements BackgroundWork {
 
     @Override
     public NextWorkTurn takeTurn(WorkTurn turn) {
+        if (databaseUpgrader.stopIfOutdated()) {
+            return NextWorkTurn.WHEN_WOKEN;
+        }
         if (!resumed) {
             unfinishedWorkTracker.resumeAfterStart();
             resumed = true;
         }
-        databaseUpgrader.announceIfOlder();
         wakeSome();
         controlDatabaseSweeper.sweepIfDue();
         return NextWorkTurn.WHEN_WOKEN;

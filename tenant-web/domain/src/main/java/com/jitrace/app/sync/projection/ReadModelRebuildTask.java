@@ -1,7 +1,6 @@
 package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.organisation.partner.PartnershipRepository;
-import com.jitrace.app.organisation.tenancy.DatabaseUpgrader;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.EmptyReadModelPool;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -39,7 +38,6 @@ class ReadModelRebuildTask implements ScheduledTask {
     private final ReadModelFollower follower;
     private final ReadModelQueries readModelQueries;
 
-    private final DatabaseUpgrader databaseUpgrader;
     private final PartnershipRepository partnershipRepository;
     private final CodeBatchIssuerRepository codeBatchIssuerRepository;
     private final BlockProjector.Factory blockWriterFactory;
@@ -53,7 +51,6 @@ class ReadModelRebuildTask implements ScheduledTask {
             EmptyReadModelPool emptyReadModelPool,
             ReadModelFollower follower,
             ReadModelQueries readModelQueries,
-            DatabaseUpgrader databaseUpgrader,
             PartnershipRepository partnershipRepository,
             CodeBatchIssuerRepository codeBatchIssuerRepository,
             BlockProjector.Factory blockWriterFactory,
@@ -65,7 +62,6 @@ class ReadModelRebuildTask implements ScheduledTask {
         this.follower = follower;
         this.readModelQueries = readModelQueries;
 
-        this.databaseUpgrader = databaseUpgrader;
         this.partnershipRepository = partnershipRepository;
         this.codeBatchIssuerRepository = codeBatchIssuerRepository;
         this.blockWriterFactory = blockWriterFactory;
@@ -81,7 +77,7 @@ class ReadModelRebuildTask implements ScheduledTask {
 
     @Override
     public void run(OrganisationId organisation) {
-        if (databaseUpgrader.isOlderNodeRunning() || !asChore.tryLock()) {
+        if (!asChore.tryLock()) {
             return;
         }
         try {

@@ -1,39 +1,60 @@
 package com.jitrace.app.organisation.tenancy;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestChannel;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** An older program runs on the tables of a newer one, until that removes something. */
+/** A program neither starts nor goes on once a newer one has migrated the databases. */
 @Tag("mysql")
 @Tag("always")
 class NewerTablesTest {
     private final TestApplication application = TestApplication.running();
+    private final Databases databases = application.the(Databases.class);
+    private final DatabaseProvisioner databaseProvisioner = application.the(DatabaseProvisioner.class);
+    private final DatabaseUpgrader databaseUpgrader = application.the(DatabaseUpgrader.class);
 
-    private void change(String sql) {
-        application
-                .the(Databases.class)
-                .control(session -> session.createNativeMutationQuery(sql).executeUpdate());
+    @Test
+    void aNewerControlMigrationIsRefused() {
+        assertRefusedBetween(
+                "INSERT INTO flyway_schema_history (installed_rank, version, description, type, script, checksum,"
+                        + " installed_by, execution_time, success) VALUES (900, '900', 'of tomorrow', 'SQL',"
+                        + " 'V900__of_tomorrow.sql', 1, 'test', 1, 1)",
+                "DELETE FROM flyway_schema_history WHERE installed_rank = 900");
     }
 
     @Test
-    void tablesOfANewerVersionAreUsedUntilSomethingIsRemoved() {
-        DatabaseProvisioner databaseProvisioner = application.the(DatabaseProvisioner.class);
-        change("insert into flyway_schema_history (installed_rank, version, description, type, script, checksum,"
-                + " installed_by, execution_time, success) values (900, '900', 'of tomorrow', 'SQL',"
-                + " 'V900__of_tomorrow.sql', 1, 'test', 1, 1)");
+    void aNewerMigrationOfTheOrganisationsIsRefused() {
+        assertRefusedBetween(
+                "UPDATE organisation_schema SET organisation_version = organisation_version + 1",
+                "UPDATE organisation_schema SET organisation_version = organisation_version - 1");
+    }
+
+    private void assertRefusedBetween(String upgrade, String restore) {
+        OrganisationId brand = TestChannel.of("Outdated").brand().id();
+        change(upgrade);
         try {
-            databaseProvisioner.provisionControl();
-            change("update organisation_schema set oldest_program = oldest_program + 800");
             assertThatExceptionOfType(StartRefusedException.class)
                     .isThrownBy(databaseProvisioner::provisionControl)
-                    .withMessageContaining("upgraded by a newer version of JiTrace, which has removed");
+                    .withMessage(NewerSchemaGuard.SENTENCE);
+            assertThat(databaseUpgrader.stopIfOutdated()).isTrue();
+            assertThatThrownBy(() -> databases.readOnly(brand, () -> true))
+                    .hasRootCauseMessage(NewerSchemaGuard.SENTENCE);
+            assertThatThrownBy(() -> databases.inControlTransaction(() -> true))
+                    .hasRootCauseMessage(NewerSchemaGuard.SENTENCE);
         } finally {
-            change("update organisation_schema set oldest_program = oldest_program % 800");
-            change("delete from flyway_schema_history where installed_rank = 900");
+            application.the(NewerSchemaGuard.class).setOutdated(false);
+            change(restore);
         }
         databaseProvisioner.provisionControl();
+        assertThat(databaseUpgrader.stopIfOutdated()).isFalse();
+    }
+
+    private void change(String sql) {
+        databases.control(session -> session.createNativeMutationQuery(sql).executeUpdate());
     }
 }

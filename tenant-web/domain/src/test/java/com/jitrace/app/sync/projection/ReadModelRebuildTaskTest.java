@@ -2,7 +2,6 @@ package com.jitrace.app.sync.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.organisation.tenancy.DatabaseUpgrader;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -23,20 +22,13 @@ class ReadModelRebuildTaskTest {
     private final OrganisationId brand = channel.brand().id();
 
     @Test
-    void aRequestedRebuildWaitsForOlderNodesAndNoQueryMeetsAHalfBuiltModel() {
+    void duringARequestedRebuildNoQueryMeetsAHalfBuiltModel() {
         String digest = databases.inTransaction(brand, application.the(ProjectionRepository.class)::digest);
         databases.of(brand, session -> {
             Sql.of("DELETE FROM rm_lot").execute(session);
             Sql.of("INSERT INTO read_model_rebuild VALUES (99)").execute(session);
             return true;
         });
-        application.clock().move(Duration.ofMinutes(4));
-        shiftStoredVersion(1);
-        application.the(DatabaseUpgrader.class).announceIfOlder();
-        shiftStoredVersion(-1);
-        application.upkeep();
-        assertThat(rowsOf("rm_lot")).isZero();
-
         application.clock().move(Duration.ofMinutes(4));
         Set<Long> runsSeen = new HashSet<>(Set.of(rowsOf("rm_run")));
         CompletableFuture<?> upkeep = CompletableFuture.runAsync(application::upkeep);
@@ -55,13 +47,5 @@ class ReadModelRebuildTaskTest {
 
     private long rowsOf(String table) {
         return databases.read(brand, Sql.of("SELECT COUNT(*) FROM " + table)::number);
-    }
-
-    private void shiftStoredVersion(int by) {
-        databases.control(session -> {
-            Sql.of("UPDATE organisation_schema SET read_model_version = read_model_version + ?", by)
-                    .execute(session);
-            return true;
-        });
     }
 }
