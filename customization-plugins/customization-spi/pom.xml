@@ -9,16 +9,8 @@
     <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.eclipse.parsson</groupId><artifactId>parsson</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.jitrace</groupId><artifactId>house-rules</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>${japicmp.version}</version><scope>test</scope></dependency>
   </dependencies>
   <build>
     <finalName>customization-spi</finalName>
-    <plugins>
-      <plugin>
-        <!-- the contract suite that every pack's tests extend -->
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions><execution><phase>${withoutTests}package</phase><goals><goal>test-jar</goal></goals><configuration><includes><include>com/jitrace/spi/contract/**</include></includes></configuration></execution></executions>
-      </plugin>
-    </plugins>
   </build>
 </project>

@@ -14,27 +14,5 @@
   </dependencies>
   <build>
     <finalName>customization-testkit</finalName>
-    <plugins>
-      <plugin>
-        <!-- ProductContract is in this jar and in the SPI's test-jar, because a pack has only one of the two -->
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <compileSourceRoots>
-                <root>${project.basedir}/src/main/java</root>
-                <root>${project.basedir}/../customization-spi/src/test/java</root>
-              </compileSourceRoots>
-              <includes>
-                <include>com/jitrace/testkit/*.java</include>
-                <include>com/jitrace/spi/contract/ProductContract.java</include>
-                <include>com/jitrace/spi/contract/package-info.java</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
   </build>
 </project>

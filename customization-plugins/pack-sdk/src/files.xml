@@ -18,32 +18,19 @@
 
   <macrodef name="publish">
     <attribute name="module"/>
-    <attribute name="version"/>
-    <element name="sources" implicit="true" optional="true"/>
     <sequential>
       <local name="artifact"/>
-      <property name="artifact" value="${files}/maven/com/jitrace/@{module}/@{version}/@{module}-@{version}"/>
+      <property name="artifact" value="${files}/maven/com/jitrace/@{module}/${sdk.version}/@{module}-${sdk.version}"/>
       <copy file="src/poms/@{module}.xml" tofile="${artifact}.pom" encoding="UTF-8">
         <filterset refid="versions"/>
-        <filterset><filter token="sdk.version" value="@{version}"/></filterset>
+        <filterset><filter token="sdk.version" value="${sdk.version}"/></filterset>
       </copy>
       <jar destfile="${artifact}.jar" basedir="../@{module}/target/${classes}" modificationtime="${time}">
         <metainf file="${root}/LICENSE"/>
       </jar>
       <jar destfile="${artifact}-sources.jar" basedir="../@{module}/src/main/java" modificationtime="${time}">
-        <sources/>
         <metainf file="${root}/LICENSE"/>
       </jar>
-    </sequential>
-  </macrodef>
-
-  <macrodef name="publish-sdk">
-    <attribute name="sdk"/>
-    <sequential>
-      <publish module="customization-spi" version="@{sdk}"/>
-      <publish module="customization-testkit" version="@{sdk}">
-        <fileset dir="../customization-spi/src/test/java" includes="**/ProductContract.java"/>
-      </publish>
     </sequential>
   </macrodef>
 
@@ -52,10 +39,8 @@
   </target>
 
   <target name="files">
-    <publish-sdk sdk="${sdk.version}"/>
-    <!-- the interface only grows, so packs that name a released version build against today's classes -->
-    <publish-sdk sdk="2.0.0"/>
-    <publish-sdk sdk="2.1.0"/>
+    <publish module="customization-spi"/>
+    <publish module="customization-testkit"/>
     <jar destfile="${files}/sign-packs.jar" basedir="target/${classes}" includes="**/*.class" modificationtime="${time}">
       <manifest><attribute name="Main-Class" value="com.jitrace.sdk.SignPacks"/></manifest>
       <metainf file="${root}/LICENSE"/>

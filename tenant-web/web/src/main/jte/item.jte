@@ -44,10 +44,6 @@
       </ul>
     </section>
   @endif
-  @for(var panel : page.detailsSection().panels())
-    <link rel="stylesheet" href="${panel.stylesheet()}" />
-    <div class="card">$unsafe{parts.panel(panel)}</div>
-  @endfor
   @if(!page.packSections().isEmpty())
     <link rel="stylesheet" href="/static/sections.css" />
   @endif

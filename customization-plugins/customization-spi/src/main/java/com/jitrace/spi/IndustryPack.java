@@ -39,12 +39,7 @@ public interface IndustryPack {
         return List.of();
     }
 
-    /** The pack's panel on the page for consumers. */
-    default Optional<ConsumerPanel> consumerPanel() {
-        return Optional.empty();
-    }
-
-    /** The pack's texts. A pack with attributes or a panel needs them, because they contain the labels. */
+    /** The pack's texts. A pack with attributes needs them, because they contain the labels. */
     default Optional<MessageBundle> messages() {
         return Optional.empty();
     }

@@ -7,7 +7,6 @@ import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -156,22 +155,6 @@ public final class PackTexts {
         format.setMinimumFractionDigits(Math.max(0, value.scale()));
         format.setMaximumFractionDigits(Math.max(0, value.scale()));
         return format.format(value);
-    }
-
-    /**
-     * The panel's parameter {@code attributes}: the formatted values that the panel shows, in its order.
-     *
-     * @param values valid values
-     */
-    public Map<String, String> panelValues(ConsumerPanel panel, Map<String, String> values) {
-        Map<String, String> shown = new LinkedHashMap<>();
-        for (String id : panel.attributeIds()) {
-            String value = values.getOrDefault(id, "");
-            attributes.stream()
-                    .filter(attribute -> attribute.id().equals(id) && !value.isEmpty())
-                    .forEach(attribute -> shown.put(id, format(attribute, value)));
-        }
-        return Collections.unmodifiableMap(shown);
     }
 
     private String text(String key) {

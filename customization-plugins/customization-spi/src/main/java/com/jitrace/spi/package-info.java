@@ -1,4 +1,4 @@
-/** The interface between the platform and industry packs: attributes, checks, texts and a panel; knows no container, database or page.
+/** The interface between the platform and industry packs: attributes, checks, texts and sections of pages; knows no container, database or page.
  *
  * <p>industry pack → <b>spi</b> ← platform
  *
@@ -17,16 +17,6 @@
  * <p>{@code checkStep} and {@code verdictReasons} can also take the {@code Circumstances}: whether a gate or the final
  * check asks, the markets of a sale or shipment, and the kinds of files that the brand holds for the item. In tests,
  * {@code FakePlatform} has {@code checkAtGate}, {@code finalCheck}, {@code markets} and {@code file} for them.
- *
- * <h2>The panel</h2>
- *
- * <p>A panel is how edition 1 packs add content to the consumer's page; new packs should return sections instead. It
- * consists of a facelet and a style sheet under {@code META-INF/resources/packs/<id>/}. The facelet receives
- * {@code attributes} (the product's filled-in values, formatted) and {@code msg} (the pack's texts).
- *
- * <p>A panel must be plain HTML, because the content security policy blocks its forms, scripts and style attributes.
- * It is omitted if the product has none of the pack's attributes, or if rendering fails. The output is cached for each
- * set of values, so it cannot depend on the request.
  */
 @NullMarked
 package com.jitrace.spi;

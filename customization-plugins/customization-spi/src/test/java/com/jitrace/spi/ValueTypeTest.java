@@ -52,8 +52,6 @@ class ValueTypeTest {
         assertThatThrownBy(() -> new ValueType.WholeNumber(2, 1)).hasMessageContaining("min 2");
         assertThatThrownBy(() -> ValueType.Choice.of("a", "a")).hasMessageContaining("different");
         assertThatThrownBy(() -> new Unit("ml", "ml")).hasMessageContaining("Rec 20");
-        assertThatThrownBy(() -> new ConsumerPanel("/console/x.xhtml", "/packs/a/a.css", List.of("a")))
-                .hasMessageContaining("/console/x.xhtml");
         assertThatThrownBy(() -> ProductAttribute.required("a", "a", new ValueType.YesNo())
                         .in(new Unit("MLT", "ml")))
                 .hasMessageContaining("no number");

@@ -15,7 +15,6 @@ import com.jitrace.spi.ProductAttribute;
 import com.jitrace.spi.Report;
 import com.jitrace.spi.ValueType;
 import com.jitrace.spi.Values;
-import com.jitrace.spi.contract.ProductContract;
 import com.jitrace.spi.packfile.PackFileReader;
 import com.jitrace.spi.packfile.PackFileValidator;
 import java.util.ArrayList;

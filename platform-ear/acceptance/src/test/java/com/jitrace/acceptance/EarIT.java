@@ -26,7 +26,7 @@ class EarIT {
 
     @Test
     void theEarIsDeployedOnAFullServerAndSells() throws Exception {
-        Path ear = WrittenEar.withWinePackFromFolder(Running.newHome("ear"));
+        Path ear = WrittenEar.withBatteryPackFromFolder(Running.newHome("ear"));
         Path home = Running.newHome("e");
         Path domains = home.resolve("domains");
         try (DataFolder folder = DataFolder.open(home, line -> {});
@@ -62,7 +62,6 @@ class EarIT {
                         .contains("\"database\":\"ok\"")
                         .contains("\"chain\":\"ok\"")
                         .contains("\"wine\":", "\"food\":");
-                assertThat(Web.get(base + "/packs/wine/panel.css").statusCode()).isEqualTo(200);
                 assertThat(Web.get(base + "/sdk/").body()).contains("customization-testkit");
                 assertThat(Web.get(base + "/sdk/pack-template.zip").statusCode())
                         .isEqualTo(200);

@@ -68,8 +68,7 @@ class PluginFolderIT {
                             Map.entry("notes.jar", Reason.NOT_A_JAR));
             assertThat(Files.readString(home.resolve("plugins-report.json")))
                     .contains("this pack throws", "bad.lacking.Gone", "\"verdict\": \"accepted\"");
-            assertThat(Web.get(platform.url() + "/packs/wine/panel.css").statusCode())
-                    .isEqualTo(200);
+            assertThat(Web.get(platform.url() + "/health/ready").body()).contains("\"wine\":");
         }
     }
 

@@ -20,31 +20,31 @@ import java.util.zip.ZipInputStream;
 
 /** The EAR that {@code bin/jitrace ear} writes from the built application and a plugin folder. */
 final class WrittenEar {
-    private static final String RELEASED_PACK = "released/e7ee92f2/wine-pack.jar";
+    private static final String RELEASED_PACK = "released/a257c130/battery-pack.jar";
 
     private WrittenEar() {}
 
-    /** Its wine pack is that of the last release; without the outside data, it is today's. */
-    static Path withWinePackFromFolder(Path place) throws IOException, InterruptedException {
+    /** Its battery pack is that of the last release; without the outside data, it is today's. */
+    static Path withBatteryPackFromFolder(Path place) throws IOException, InterruptedException {
         Path packs = Running.root().resolve(ProgramFileLocations.CHECKOUT.packs());
         Files.createSymbolicLink(place.resolve("packs"), packs);
         Files.createSymbolicLink(
                 place.resolve("app"), Running.root().resolve(ProgramFileLocations.CHECKOUT.application()));
         Path released = OutsideData.path(RELEASED_PACK);
-        Path wine = Files.exists(released) ? released : packs.resolve("wine-pack.jar");
-        Files.copy(wine, Files.createDirectories(place.resolve("plugins")).resolve("wine.jar"));
+        Path battery = Files.exists(released) ? released : packs.resolve("battery-pack.jar");
+        Files.copy(battery, Files.createDirectories(place.resolve("plugins")).resolve("battery.jar"));
         Path ear = place.resolve("jitrace.ear");
 
-        assertThat(command(place, ear, false, 1)).contains("pack refused   wine.jar", "No EAR was written");
+        assertThat(command(place, ear, false, 1)).contains("pack refused   battery.jar", "No EAR was written");
         assertThat(ear).doesNotExist();
         String said = command(place, ear, true, 0);
-        assertThat(said).contains("pack accepted  wine.jar: wine", "the shipped pack wine is left out");
-        System.out.println("ear: the plugin folder has " + wine);
+        assertThat(said).contains("pack accepted  battery.jar: battery", "the shipped pack battery is left out");
+        System.out.println("ear: the plugin folder has " + battery);
 
         Set<String> expected = jars(Running.root().resolve("platform-ear/ear/target/jitrace.ear"));
-        assertThat(expected.remove("web " + hash(packs.resolve("wine-pack.jar"))))
+        assertThat(expected.remove("web " + hash(packs.resolve("battery-pack.jar"))))
                 .isTrue();
-        expected.add("web " + hash(wine));
+        expected.add("web " + hash(battery));
         assertThat(jars(ear))
                 .as("the jars of the EAR that Maven builds, but for that pack")
                 .containsExactlyInAnyOrderElementsOf(expected);

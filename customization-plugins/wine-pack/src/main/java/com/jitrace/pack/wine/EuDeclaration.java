@@ -77,7 +77,7 @@ final class EuDeclaration {
         List<Section> sections = new ArrayList<>(sections(product));
         if (!sections.isEmpty()) {
             sections.add(Section.of(
-                    "wine.panel.title",
+                    "wine.section.bottle",
                     Section.Rows.of(product, List.of(KIND, ALCOHOL, VOLUME, VINTAGE, APPELLATION, BOTTLER))));
         }
         return sections;

@@ -1,14 +1,20 @@
 package com.jitrace.pack.wine;
 
 import static com.jitrace.pack.wine.WineFields.ALCOHOL;
+import static com.jitrace.pack.wine.WineFields.APPELLATION;
 import static com.jitrace.pack.wine.WineFields.AROMA;
+import static com.jitrace.pack.wine.WineFields.BOTTLED_ON;
 import static com.jitrace.pack.wine.WineFields.BOTTLER;
 import static com.jitrace.pack.wine.WineFields.DRINK_UNTIL;
+import static com.jitrace.pack.wine.WineFields.GRAPES;
+import static com.jitrace.pack.wine.WineFields.KIND;
 import static com.jitrace.pack.wine.WineFields.LICENCE;
 import static com.jitrace.pack.wine.WineFields.OPEN;
 import static com.jitrace.pack.wine.WineFields.PROCESS;
 import static com.jitrace.pack.wine.WineFields.STANDARD;
+import static com.jitrace.pack.wine.WineFields.SULPHITES;
 import static com.jitrace.pack.wine.WineFields.VESSEL;
+import static com.jitrace.pack.wine.WineFields.VINTAGE;
 import static com.jitrace.pack.wine.WineFields.VOLUME;
 
 import com.jitrace.spi.Act;
@@ -23,7 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What a consumer reads about a bottle, beyond the panel. */
+/** What a consumer reads about a bottle. */
 final class WineDisplay {
     private WineDisplay() {}
 
@@ -49,11 +55,15 @@ final class WineDisplay {
 
     static List<Section> sections(ItemContext item) {
         Values product = item.product().values();
+        Section bottle = Section.of(
+                "wine.section.bottle",
+                Section.Rows.of(
+                        product, List.of(KIND, ALCOHOL, VOLUME, VINTAGE, APPELLATION, GRAPES, BOTTLED_ON, SULPHITES)));
         Section making = Section.of(
                 "wine.section.making",
                 Section.Rows.of(product, List.of(AROMA, PROCESS, STANDARD, LICENCE, BOTTLER, DRINK_UNTIL)),
                 Section.Rows.of(item.lotValues(), List.of(VESSEL)));
-        return Stream.concat(Stream.of(making), EuDeclaration.sections(product).stream())
+        return Stream.concat(Stream.of(bottle, making), EuDeclaration.sections(product).stream())
                 .toList();
     }
 

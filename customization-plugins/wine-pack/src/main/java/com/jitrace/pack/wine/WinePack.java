@@ -1,17 +1,9 @@
 package com.jitrace.pack.wine;
 
-import static com.jitrace.pack.wine.WineFields.ALCOHOL;
-import static com.jitrace.pack.wine.WineFields.APPELLATION;
-import static com.jitrace.pack.wine.WineFields.BOTTLED_ON;
-import static com.jitrace.pack.wine.WineFields.GRAPES;
-import static com.jitrace.pack.wine.WineFields.KIND;
 import static com.jitrace.pack.wine.WineFields.STORE;
-import static com.jitrace.pack.wine.WineFields.SULPHITES;
 import static com.jitrace.pack.wine.WineFields.VINTAGE;
-import static com.jitrace.pack.wine.WineFields.VOLUME;
 
 import com.jitrace.spi.Circumstances;
-import com.jitrace.spi.ConsumerPanel;
 import com.jitrace.spi.Example;
 import com.jitrace.spi.Finding;
 import com.jitrace.spi.ItemContext;
@@ -19,7 +11,6 @@ import com.jitrace.spi.MessageBundle;
 import com.jitrace.spi.Phrase;
 import com.jitrace.spi.Problem;
 import com.jitrace.spi.ProcessStep;
-import com.jitrace.spi.ProductAttribute;
 import com.jitrace.spi.Report;
 import com.jitrace.spi.Section;
 import com.jitrace.spi.Values;
@@ -96,16 +87,6 @@ public final class WinePack extends JarPack {
     @Override
     public List<List<Phrase>> reportRows(String reportId, ProcessStep step, ItemContext item, Report.Goods goods) {
         return CellarReport.rows(step, item, goods);
-    }
-
-    @Override
-    public Optional<ConsumerPanel> consumerPanel() {
-        return Optional.of(new ConsumerPanel(
-                "/packs/wine/panel.xhtml",
-                "/packs/wine/panel.css",
-                Stream.of(KIND, ALCOHOL, VOLUME, VINTAGE, APPELLATION, GRAPES, BOTTLED_ON, SULPHITES)
-                        .map(ProductAttribute::id)
-                        .toList()));
     }
 
     @Override

@@ -56,22 +56,6 @@ class WinePackTest extends IndustryPackContract {
     }
 
     @Test
-    void thePanelShowsValuesAsPeopleWriteThem() {
-        PackTexts english = PackTexts.of(pack(), Locale.ENGLISH);
-        PackTexts chinese = PackTexts.of(pack(), Locale.SIMPLIFIED_CHINESE);
-        var panel = pack().consumerPanel().orElseThrow();
-        assertThat(english.panelValues(panel, ESTATE_RED))
-                .containsEntry("alcohol", "13.5\u00a0% vol")
-                .containsEntry("vintage", "2019")
-                .containsEntry("bottled-on", "March 9, 2021")
-                .containsEntry("sulphites", "Yes");
-        assertThat(chinese.panelValues(panel, ESTATE_RED))
-                .containsEntry("kind", "红葡萄酒")
-                .containsEntry("bottled-on", "2021年3月9日");
-        assertThat(english.panelValues(panel, Map.of("volume", "750"))).containsOnlyKeys("volume");
-    }
-
-    @Test
     void theMachinesOwnLanguageNeverShowsThrough() {
         Locale machine = Locale.getDefault();
         try {

@@ -39,7 +39,6 @@ record HttpBaselineWalk(FreshBrand site) {
         answers.put(itemPath, 200);
         answers.put("/verify?code=ABC", 303);
         answers.put("/static/public.css", 200);
-        answers.put("/packs/wine/panel.css", 200);
         answers.put("/sdk/", 200);
         answers.put("/console/", 303);
         answers.put("/console/home.xhtml", 303);
@@ -50,7 +49,6 @@ record HttpBaselineWalk(FreshBrand site) {
         answers.put("/chain/validators", 200);
         answers.put("/nothing", 404);
         answers.put("/01/1/21/x", 400);
-        answers.put("/packs/wine/panel.xhtml", 404);
         answers.put("/WEB-INF/web.xml", 404);
         answers.put("/WEB-INF/console/shell.xhtml", 404);
         answers.put("/console/signin.xhtml;x=1", 400);

@@ -108,7 +108,7 @@ record IndustriesWalk(FreshBrand site, OrganisationClient house) {
                     .isRefused("need a food safety inspection");
             measuresInTheApp(List.copyOf(items.values()).getLast());
             addsAFieldToALot(brand);
-            readsTheWinePacksOwnPanel(page, List.copyOf(items.values()).get(2));
+            readsAboutTheBottle(page, List.copyOf(items.values()).get(2));
 
             brand.open("packs").click("to-findings").shown("console-findings");
             assertThat(page.locator("main")).containsText("240");
@@ -150,10 +150,9 @@ record IndustriesWalk(FreshBrand site, OrganisationClient house) {
         }
     }
 
-    /** The panel is a facelet in the pack's jar, which only the real server renders. */
-    private static void readsTheWinePacksOwnPanel(Page page, String item) {
+    private static void readsAboutTheBottle(Page page, String item) {
         assertThat(page.request().get(item + "?lang=en").text())
-                .contains("data-testid=\"pack-wine\"", "About this bottle", "Alcohol", "\u00a0% vol");
+                .contains("About this bottle", "Alcohol", "\u00a0% vol");
         assertThat(page.request().get(item + "?lang=zh-CN").text()).contains("关于这瓶酒", "酒精度", "\u00a0% vol");
     }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Assumptions;
 
 /** The classes of a shipped pack as the last release had them. */
 final class ReleasedPack {
-    private static final String RELEASE = "e7ee92f2";
+    private static final String RELEASE = "a257c130";
 
     private ReleasedPack() {}
 

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The packs and fields of one brand. Until it decides about a pack, it can use that pack's product fields and panel and nothing else, so that a new
+ * The packs and fields of one brand. Until it decides about a pack, it can use that pack's product fields and nothing else, so that a new
  * pack's rules stop nobody's sales unasked.
  */
 public final class BrandPacks {
@@ -54,11 +54,11 @@ public final class BrandPacks {
                 .toList();
     }
 
-    /** Whether a value is of a pack that is no longer installed, and that the brand has not switched off. */
-    public boolean isOfMissingPack(String name) {
+    /** Whether a value is of a pack that shows no sections although it is not switched off: it is missing, or the brand has not decided about it. */
+    public boolean isOfIdlePack(String name) {
         String id = name.split("\\.", 2)[0];
         return !id.equals(BrandOwnRulePack.PACK)
-                && installed.stream().noneMatch(pack -> pack.id().equals(id))
+                && enabled.stream().noneMatch(one -> one.pack().id().equals(id))
                 && choice(id).map(BrandPackSettings::enabled).orElse(true);
     }
 

@@ -4,7 +4,6 @@ import com.jitrace.app.sync.document.StepPackValuesDocument;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.spi.Act;
 import com.jitrace.spi.BusinessStep;
-import com.jitrace.spi.ConsumerPanel;
 import com.jitrace.spi.Example;
 import com.jitrace.spi.IndustryPack;
 import com.jitrace.spi.ItemContext;
@@ -39,7 +38,6 @@ public record PackDescription(
         List<BusinessStep> businessSteps,
         List<ProductAttribute> settings,
         List<Report> reports,
-        Optional<ConsumerPanel> panel,
         List<Example> examples) {
     static final int DECLARATIONS_MAX = 200;
 
@@ -64,7 +62,6 @@ public record PackDescription(
                 bounded(pack.businessSteps()),
                 bounded(pack.settings()),
                 bounded(pack.reports()),
-                Objects.requireNonNull(pack.consumerPanel()),
                 bounded(pack.examples()));
     }
 
@@ -79,7 +76,6 @@ public record PackDescription(
                 businessSteps,
                 settings,
                 reports,
-                panel,
                 examples);
     }
 

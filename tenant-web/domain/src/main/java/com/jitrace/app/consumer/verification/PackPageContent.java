@@ -10,31 +10,31 @@ import java.util.Optional;
 /**
  * What packs and the brand's own fields add to an item's page.
  *
- * @param withPanels the packs whose facelet panels may be shown
+ * @param packs those that the brand has not switched off
  * @param stepLabels of business steps, by the commitment to their values
  * @param passport the path of its passport's page
  * @param partPassports those of its shown parts, by their name
  */
 public record PackPageContent(
-        List<PackDescription> withPanels,
+        List<PackDescription> packs,
         List<PackPageSection> sections,
         Map<String, String> stepLabels,
         Optional<String> passport,
         Optional<ElectronicLabelAddress> electronicLabel,
         Map<String, List<String>> partPassports) {
     public PackPageContent(
-            List<PackDescription> withPanels,
+            List<PackDescription> packs,
             List<PackPageSection> sections,
             Map<String, String> stepLabels,
             Optional<String> passport,
             Optional<ElectronicLabelAddress> electronicLabel) {
-        this(withPanels, sections, stepLabels, passport, electronicLabel, Map.of());
+        this(packs, sections, stepLabels, passport, electronicLabel, Map.of());
     }
 
     public static final PackPageContent NONE =
             new PackPageContent(List.of(), List.of(), Map.of(), Optional.empty(), Optional.empty());
 
     public PackPageContent withPassports(Optional<String> path, Map<String, List<String>> ofParts) {
-        return new PackPageContent(withPanels, sections, stepLabels, path, electronicLabel, ofParts);
+        return new PackPageContent(packs, sections, stepLabels, path, electronicLabel, ofParts);
     }
 }

@@ -190,7 +190,7 @@ public class VerdictPackCaller {
                 .map(ProductData::attributes)
                 .orElse(Map.of())
                 .forEach((name, value) -> {
-                    if (isShown.test(name) || packs.isOfMissingPack(name)) {
+                    if (isShown.test(name) || packs.isOfIdlePack(name)) {
                         values.put(name, value);
                     }
                 });

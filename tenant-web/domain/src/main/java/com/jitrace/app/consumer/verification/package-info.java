@@ -28,7 +28,6 @@
  *       the next checkpoint
  *   <tr><td>{@code PageGzip} <td>the compressed style sheet <td>never
  *   <tr><td>{@code SubtreeRootCache} <td>inner hashes of the log <td>never
- *   <tr><td>{@code IndustryPackPanelRenderer} <td>the HTML of packs' panels, keyed by their values <td>never
  * </table>
  *
  * <p>{@code QueryCache} is filled only outside transactions. A node sees its own changes at once. For the others, a

@@ -11,24 +11,20 @@ import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductTexts;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.template.PackPanel;
-import com.jitrace.spi.ConsumerPanel;
 import com.jitrace.spi.PackTexts;
 import com.jitrace.spi.ProductAttribute;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The details that a brand adds to an item's page: the parts inside, the panels of industry packs, later changes, and the vendors. */
+/** The details that a brand adds to an item's page: the parts inside, later changes, and the vendors. */
 public final class DetailsSection {
     private final Verdict verdict;
     private final Texts text;
     private final VerdictWording wording;
     private final List<PackDescription> packs;
-    private final boolean hasLegalLabel;
     private final AuthorisedShopFinder.Shops shops;
 
     DetailsSection(
@@ -41,8 +37,7 @@ public final class DetailsSection {
         this.verdict = verdict;
         this.text = text;
         this.wording = wording;
-        this.packs = content.withPanels();
-        this.hasLegalLabel = content.electronicLabel().isPresent();
+        this.packs = content.packs();
     }
 
     /**
@@ -60,21 +55,6 @@ public final class DetailsSection {
         return verdict.inside().stream()
                 .map(part -> new Part(part.name(), wording.inside(part), wording.warning(part)))
                 .toList();
-    }
-
-    public List<PackPanel> panels() {
-        Map<String, String> attributes =
-                verdict.productAsReleased().map(ProductData::attributes).orElse(Map.of());
-        return packs.stream()
-                .flatMap(pack -> pack.panel().map(panel -> panel(pack, panel, attributes)).stream())
-                .filter(panel -> !panel.attributes().isEmpty())
-                .toList();
-    }
-
-    private PackPanel panel(PackDescription pack, ConsumerPanel panel, Map<String, String> attributes) {
-        Map<String, String> ofPack = pack.productFields().values(attributes).byId();
-        PackTexts texts = pack.texts(text.language().locale());
-        return new PackPanel(panel.facelet(), panel.stylesheet(), texts.panelValues(panel, ofPack), texts.all());
     }
 
     /** What the brand has replaced in the product's data since the item's release, with the present values. */
@@ -99,13 +79,7 @@ public final class DetailsSection {
                         data -> Optional.ofNullable(data.attributes().get(key))
                                 .map(value -> new PackField(pack, attribute).format(value, texts.language()))
                                 .orElse("");
-                // a legal label has more than the panel, such as an allergen that was added later
-                if (hasLegalLabel
-                        || pack.panel()
-                                .filter(panel -> panel.attributeIds().contains(attribute.id()))
-                                .isPresent()) {
-                    addIfChanged(facts, texts.label(attribute), shown.apply(then), shown.apply(now));
-                }
+                addIfChanged(facts, texts.label(attribute), shown.apply(then), shown.apply(now));
             }
         }
         return facts;

@@ -93,7 +93,6 @@ final class SecurityHeaders {
     static boolean isStatic(String path) {
         return path.startsWith("/jakarta.faces.resource/")
                 || path.startsWith("/static/")
-                || path.startsWith("/packs/")
                 || path.startsWith("/media/")
                 || path.startsWith("/m/");
     }

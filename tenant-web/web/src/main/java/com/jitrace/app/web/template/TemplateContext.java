@@ -6,13 +6,11 @@ import com.jitrace.app.web.security.SecurityFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Base64;
 import java.util.List;
-import java.util.function.Function;
 
 /** What a template needs from the server for one answer. */
 public final class TemplateContext {
     private final HttpServletRequest request;
     private final StaticFiles files;
-    private final Function<PackPanel, String> panels;
     private final PublicChainFacts chain;
     private final PageLegalRequirements pageLegalRequirements;
     private final boolean chainClosed;
@@ -20,7 +18,6 @@ public final class TemplateContext {
     TemplateContext(
             HttpServletRequest request,
             StaticFiles files,
-            Function<PackPanel, String> panels,
             PublicChainFacts chain,
             PageLegalRequirements pageLegalRequirements,
             boolean chainClosed) {
@@ -28,7 +25,6 @@ public final class TemplateContext {
         this.pageLegalRequirements = pageLegalRequirements;
         this.request = request;
         this.files = files;
-        this.panels = panels;
         this.chain = chain;
     }
 
@@ -73,10 +69,5 @@ public final class TemplateContext {
                 + Base64.getEncoder()
                         .encodeToString(
                                 files.hash(request.getServletContext(), file).bytes());
-    }
-
-    /** The panel as HTML. */
-    public String panel(PackPanel panel) {
-        return panels.apply(panel);
     }
 }

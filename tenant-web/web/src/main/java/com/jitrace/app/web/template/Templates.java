@@ -24,7 +24,6 @@ public class Templates {
     private final TemplateEngine engine = TemplateEngine.createPrecompiled(ContentType.Html);
     private final Map<String, PageGzip> gzipByStyles = new ConcurrentHashMap<>();
     private final StaticFiles files;
-    private final IndustryPackPanelRenderer panels = new IndustryPackPanelRenderer();
     private final PublicChainFacts chain;
     private final LegalLinks legal;
     private final PageLegalRequirements pageLegalRequirements;
@@ -49,13 +48,7 @@ public class Templates {
             String template, Map<String, Object> values, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         Map<String, Object> parameters = new HashMap<>(values);
-        TemplateContext parts = new TemplateContext(
-                request,
-                files,
-                panel -> panels.html(panel, request, response),
-                chain,
-                pageLegalRequirements,
-                reads.isClosed());
+        TemplateContext parts = new TemplateContext(request, files, chain, pageLegalRequirements, reads.isClosed());
         parameters.put("parts", parts);
         parameters.put("legal", legal);
         StringOutput html = new StringOutput(USUAL_PAGE_CHARACTERS);

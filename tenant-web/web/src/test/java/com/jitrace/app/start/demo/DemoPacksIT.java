@@ -74,9 +74,8 @@ class DemoPacksIT {
         DemoFile demo = new DemoFile(file, "test");
         assertThat(packs.missing(demo)).extracting(PackDescription::id).isEmpty();
         assertThat(demo.keys).hasSize(2);
-        // the panel of the wine pack needs Faces
         assertThat(demo.packs)
-                .filteredOn(item -> !item.pack().equals("wine"))
+                .isNotEmpty()
                 .allSatisfy(item -> assertThat(page(item)).contains("pack-section"));
         assertThat(demo.packs)
                 .filteredOn(item -> item.pack().equals("parts"))

@@ -26,10 +26,10 @@ class SdkIT {
                 .map(link -> link.group(1))
                 .toList();
         assertThat(links)
-                .hasSize(20)
+                .hasSize(8)
                 .contains(
-                        "/sdk/maven/com/jitrace/customization-testkit/2.0.0/customization-testkit-2.0.0.jar",
-                        "/sdk/maven/com/jitrace/customization-spi/2.1.0/customization-spi-2.1.0.jar");
+                        "/sdk/maven/com/jitrace/customization-testkit/3.0.0/customization-testkit-3.0.0.jar",
+                        "/sdk/maven/com/jitrace/customization-spi/3.0.0/customization-spi-3.0.0.jar");
         for (String link : links) {
             Reply file = get(link);
             if (link.startsWith("/sdk/maven/")) {

@@ -1,4 +1,4 @@
-package com.jitrace.spi.contract;
+package com.jitrace.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,23 +9,15 @@ import com.jitrace.spi.Problem;
 import com.jitrace.spi.ProductAttribute;
 import com.jitrace.spi.ProductCheck;
 import com.jitrace.spi.ValueType;
-import java.io.IOException;
-import java.io.InputStream;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Tests the product attributes, texts and panel of a pack. The test kit compiles this file too. */
+/** Tests the product attributes and texts of a pack. */
 public abstract class ProductContract {
-    private static final Pattern MESSAGE_IN_PANEL = Pattern.compile("msg\\['([^']+)'\\]");
-    private static final Pattern ATTRIBUTE_IN_PANEL = Pattern.compile("attributes\\['([^']+)'\\]");
-
     protected abstract IndustryPack pack();
 
     /** Values the pack accepts; every attribute present. */
@@ -41,7 +33,6 @@ public abstract class ProductContract {
     @Test
     void answersAreTheSameEveryTime() {
         assertThat(pack().attributes()).isEqualTo(pack().attributes());
-        assertThat(pack().consumerPanel()).isEqualTo(pack().consumerPanel());
         assertThat(pack().messages()).isEqualTo(pack().messages());
     }
 
@@ -130,22 +121,6 @@ public abstract class ProductContract {
         }
     }
 
-    @Test
-    void thePanelExistsIsPlainHtmlAndUsesOnlyWhatItGets() {
-        pack().consumerPanel().ifPresent(panel -> {
-            assertThat(panel.facelet()).startsWith("/packs/" + pack().id() + "/");
-            assertThat(panel.stylesheet()).startsWith("/packs/" + pack().id() + "/");
-            assertThat(resource(panel.stylesheet())).isNotBlank().doesNotContain("@import", "url(");
-            String facelet = resource(panel.facelet());
-            assertThat(facelet).doesNotContain("<h:form", "<script", "style=", "<f:ajax", "http-equiv", "onclick");
-            assertThat(found(ATTRIBUTE_IN_PANEL, facelet)).isNotEmpty().allMatch(panel.attributeIds()::contains);
-            assertThat(texts(Locale.ENGLISH).all().keySet()).containsAll(found(MESSAGE_IN_PANEL, facelet));
-            assertThat(pack().attributes()).extracting(ProductAttribute::id).containsAll(panel.attributeIds());
-            assertThat(texts(Locale.ENGLISH).panelValues(panel, acceptedProduct()))
-                    .containsOnlyKeys(panel.attributeIds());
-        });
-    }
-
     private PackTexts texts(Locale language) {
         return PackTexts.of(pack(), language);
     }
@@ -189,19 +164,5 @@ public abstract class ProductContract {
 
     private static String above(long max) {
         return BigDecimal.valueOf(max).add(BigDecimal.ONE).toPlainString();
-    }
-
-    private static List<String> found(Pattern pattern, String text) {
-        Matcher matcher = pattern.matcher(text);
-        return matcher.results().map(result -> result.group(1)).toList();
-    }
-
-    private String resource(String path) {
-        try (InputStream in = pack().getClass().getClassLoader().getResourceAsStream("META-INF/resources" + path)) {
-            assertThat(in).as(path).isNotNull();
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new java.io.UncheckedIOException(path, e);
-        }
     }
 }
