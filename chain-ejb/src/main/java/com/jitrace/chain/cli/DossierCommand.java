@@ -39,8 +39,8 @@ record DossierCommand(Path zip, Optional<String> genesis, PrintStream out) {
             } else {
                 DossierZip dossier = DossierZip.read(zip);
                 report(new DossierVerifier(dossier).check());
-                // anybody can change the comment, so it must not steer the terminal or pass for a result
-                dossier.comment()
+                // anybody can change the summary, so it must not steer the terminal or pass for a result
+                dossier.summary()
                         .lines()
                         .forEach(line -> out.println(
                                 "stated, not proved: " + line.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", " ")));

@@ -225,7 +225,8 @@ final class DossierVerifier {
         }
         Set<String> rest = new TreeSet<>(pack.files().keySet());
         rest.removeIf(name -> name.startsWith(DossierZip.DOCUMENTS));
-        rest.removeAll(Set.of(MANIFEST, MANIFEST_HASH, GENESIS, SUCCESSION, CHECKPOINT, ENTRIES, RECORDS));
+        rest.removeAll(
+                Set.of(MANIFEST, MANIFEST_HASH, GENESIS, SUCCESSION, CHECKPOINT, ENTRIES, RECORDS, DossierZip.SUMMARY));
         for (String name : rest) {
             throw new DossierZip.Wrong(name, "it has no place in a pack");
         }

@@ -4,19 +4,20 @@ import com.jitrace.chain.entry.MalformedStatementException;
 import com.jitrace.chain.merkle.Hash;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Enumeration;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /** The files of an item's dossier, read from a ZIP file within limits. {@link DossierVerifier} verifies them. */
-record DossierZip(SortedMap<String, byte[]> files, String comment) {
+record DossierZip(SortedMap<String, byte[]> files) {
     static final int FILES_MAX = 10_000;
     static final long BYTES_MAX = 256L << 20;
     static final String DOCUMENTS = "documents/";
+    static final String SUMMARY = "summary.txt";
 
     /** Names a file and what is wrong with it. */
     static final class Wrong extends Exception {
@@ -42,7 +43,7 @@ record DossierZip(SortedMap<String, byte[]> files, String comment) {
                     throw new Wrong(entry.getName(), "there are more than " + FILES_MAX + " files");
                 }
             }
-            return new DossierZip(files, Objects.requireNonNullElse(file.getComment(), ""));
+            return new DossierZip(files);
         }
     }
 
@@ -57,6 +58,11 @@ record DossierZip(SortedMap<String, byte[]> files, String comment) {
             throw new Wrong(entry.getName(), "the files have more than " + (BYTES_MAX >> 20) + " MB");
         }
         return bytes;
+    }
+
+    /** What the dossier's author says about its parts and documents, or "". Nothing proves it. */
+    String summary() {
+        return new String(files.getOrDefault(SUMMARY, new byte[0]), StandardCharsets.UTF_8);
     }
 
     byte[] file(String name) throws Wrong {

@@ -7,15 +7,11 @@ import com.jitrace.app.supply.trace.TraceNode;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists for people the supplied parts of a dossier's item. It becomes the ZIP file's comment, because released checkers refuse further files. */
+/** Lists for people the supplied parts of a dossier's item. */
 final class DossierSummary {
-    /** A ZIP file's comment has up to 65,535 bytes. */
-    private static final int BYTES_MAX = 60_000;
-
     private static final int PARTS_PER_STOP_MAX = 200;
 
     private DossierSummary() {}
@@ -24,7 +20,6 @@ final class DossierSummary {
     static String of(Trace trace, PartSourceReader sources) {
         Texts texts = Texts.in(Language.ENGLISH);
         StringBuilder summary = new StringBuilder();
-        int bytes = 0;
         for (TraceNode node : trace.nodes()) {
             if (node.content() instanceof TraceNode.Items stop) {
                 int first = stop.items().span().first();
@@ -40,10 +35,6 @@ final class DossierSummary {
                                     part.in(texts))
                             .filter(text -> !text.isEmpty())
                             .collect(Collectors.joining(" · ", "", node.together() ? "\n" : " · taken out\n"));
-                    bytes += line.getBytes(StandardCharsets.UTF_8).length;
-                    if (bytes > BYTES_MAX) {
-                        return summary + "…\n";
-                    }
                     summary.append(line);
                 }
             }

@@ -14,9 +14,7 @@ import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.document.StepValueCommitments;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.chain.checkpoint.CheckpointCertificate;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.epoch.ValidatorSuccession;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.EntryProof;
 import com.jitrace.chain.merkle.Hash;
@@ -129,7 +127,7 @@ class DossierWriter {
         ItemDossier pack = new ItemDossier(
                 item.ref() + "/" + span.first(),
                 new ItemDossier.Genesis(
-                        chain.genesis().chainId(), chain.genesis().canonical(), succession(proofs.getFirst())),
+                        chain.genesis().chainId(), chain.genesis().canonical(), chain.succession()),
                 proofs,
                 records,
                 documents.get(),
@@ -146,14 +144,6 @@ class DossierWriter {
                 .flatMap(opening -> StepValueCommitments.of(opening).stream())
                 .flatMap(step -> Stream.concat(Stream.of(step.list()), step.values().stream()))
                 .toList();
-    }
-
-    /** Left out where the first validators suffice: the first release of chain.jar refuses a file that it does not know. */
-    private ValidatorSuccession succession(EntryProof proof) {
-        boolean byTheFirst = CheckpointCertificate.parse(proof.checkpoint())
-                .filter(note -> note.certifiedBy(chain.genesis().validatorSet()))
-                .isPresent();
-        return byTheFirst ? ValidatorSuccession.NONE : chain.succession();
     }
 
     /** The records to which the entries refer. Records that the chain refused or does not have yet are left out. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -96,10 +97,23 @@ record ItemDossier(
                 Entry.of(list(
                         "records", records.stream().map(ItemDossier::record).toList())));
         documents.forEach((hash, document) -> files.put("documents/" + hash, new Entry(document, hash)));
+        String description = summary + titles();
+        if (!description.isEmpty()) {
+            files.put("summary.txt", Entry.of(description.getBytes(StandardCharsets.UTF_8)));
+        }
         byte[] manifest = manifest(files);
         files.put("manifest.json", Entry.of(manifest));
         files.put("manifest.sha256", Entry.of((Hash.over(manifest).hex() + "\n").getBytes(StandardCharsets.US_ASCII)));
         zip(files, out);
+    }
+
+    /** A line for each document that has a title, because its file is named by its hash. */
+    private String titles() {
+        return documents.entrySet().stream()
+                .filter(document -> !document.getValue().title().isEmpty())
+                .map(document -> "documents/" + document.getKey() + " · "
+                        + document.getValue().title() + "\n")
+                .collect(Collectors.joining());
     }
 
     private static byte[] list(String name, List<Json> values) {
@@ -137,12 +151,8 @@ record ItemDossier(
 
     private void zip(SortedMap<String, Entry> files, OutputStream to) throws IOException {
         ZipOutputStream out = new ZipOutputStream(to);
-        out.setComment(summary);
         for (Map.Entry<String, Entry> file : files.entrySet()) {
-            ZipEntry entry = new ZipEntry(file.getKey());
-            // a comment, because the format names documents by their hashes, and chain.jar refuses further files
-            entry.setComment(file.getValue().content().title());
-            out.putNextEntry(entry);
+            out.putNextEntry(new ZipEntry(file.getKey()));
             file.getValue().content().writeTo(out);
             out.closeEntry();
         }

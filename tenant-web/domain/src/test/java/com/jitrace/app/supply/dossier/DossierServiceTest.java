@@ -24,7 +24,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.zip.ZipFile;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
 import org.junit.jupiter.api.Test;
@@ -58,10 +57,11 @@ class DossierServiceTest {
         try (InputStream content = made.content()) {
             assertThat(Files.copy(content, zip)).isEqualTo(made.bytes());
         }
-        assertThat(verify(zip)).contains("sound: the pack of " + ref + "/1").contains("1 validators signed");
-        try (ZipFile files = new ZipFile(zip.toFile())) {
-            assertThat(files.getEntry("documents/" + drawing).getComment()).isEqualTo("Drawing");
-        }
+        assertThat(verify(zip))
+                .contains(
+                        "sound: the pack of " + ref + "/1",
+                        "1 validators signed",
+                        "stated, not proved: documents/" + drawing + " · Drawing");
     }
 
     /** Gives the product a document, which is in the database in parts, and returns its hash. */

@@ -18,6 +18,7 @@ import com.jitrace.app.web.testing.TestPartner;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.json.JsonObject;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -250,8 +251,9 @@ class SupplierSheetsIT {
                 folder.resolve("pump.zip"),
                 BRAND.admin.get("trace/pack?of=" + pumps.code(0)).expect(200).bytes());
         try (ZipFile zip = new ZipFile(dossier.toFile())) {
-            assertThat(zip.getComment())
-                    .isEqualTo(
+            assertThat(zip.getInputStream(zip.getEntry("summary.txt")))
+                    .asString(StandardCharsets.UTF_8)
+                    .startsWith(
                             batch + "/0 · Casting · F-1 · Made by " + foundry.name() + " · entered by the customer\n");
             assertThat(zip.getEntry("documents/"
                             + Hash.over(TestFoundry.certificate("H77.pdf")).hex()))
