@@ -177,7 +177,7 @@ const within = (list, ref, index) => (list || []).some(i => i.b === ref && i.r.s
   const [first, last] = r.split('-').map(Number);
   return index >= first && index <= (last ?? first);
 }));
-const MOVES = {released: ['MATCH', 'OPEN', 'MISMATCH', 'REPEATED'], sold: ['SOLD', 'MISMATCH'], owned: ['SOLD', 'YOURS', 'MISMATCH'],
+const MOVES = {released: ['MATCH', 'OPEN', 'OPENED', 'MISMATCH', 'REPEATED'], sold: ['SOLD', 'MISMATCH'], owned: ['SOLD', 'YOURS', 'MISMATCH'],
   consumed: ['MISMATCH'], issued: ['NOT_RELEASED'], cancelled: ['CANCELLED'], destroyed: ['CANCELLED']};
 const OUT = ['unpack', 'ship', 'sell', 'cancel', 'destroy', 'claim', 'assemble'];
 const SEEN = ['ship', 'receive', 'observe', 'correct'];

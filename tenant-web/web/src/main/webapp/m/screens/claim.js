@@ -94,7 +94,7 @@ export async function claim(screen, code, receipt) {
     return owned ? askTheBrand(screen, view, inner, 'claim.second', 'ALREADY_OWNED') : confirmPurchase(screen, view, inner);
   }
 
-  const doubt = ['MISMATCH', 'REPEATED'].includes(view.state) && answer('amber', view.headline, h('p', view.advice));
+  const doubt = ['OPENED', 'MISMATCH', 'REPEATED'].includes(view.state) && answer('amber', view.headline, h('p', view.advice));
   screen.show(
     warnings(view),
     doubt,

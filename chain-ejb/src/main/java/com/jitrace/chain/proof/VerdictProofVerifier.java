@@ -27,7 +27,7 @@ public final class VerdictProofVerifier {
     private static final int UNIT_LEVELS_MAX = 16;
     private static final Map<String, Set<String>> VERDICTS = Map.of(
             "released",
-            Set.of("MATCH", "OPEN", "MISMATCH", "REPEATED"),
+            Set.of("MATCH", "OPEN", "OPENED", "MISMATCH", "REPEATED"),
             "sold",
             Set.of("SOLD", "MISMATCH"),
             "owned",

@@ -18,8 +18,8 @@ import java.util.function.Predicate;
 @ApplicationScoped
 class VerdictRestoreCaveatAdder {
     /** The other states are a warning already, or say nothing of the item. */
-    private static final Set<VerdictState> MAY_REASSURE =
-            Set.of(VerdictState.MATCH, VerdictState.OPEN, VerdictState.SOLD, VerdictState.MISMATCH);
+    private static final Set<VerdictState> MAY_REASSURE = Set.of(
+            VerdictState.MATCH, VerdictState.OPEN, VerdictState.SOLD, VerdictState.OPENED, VerdictState.MISMATCH);
 
     private volatile List<RestoreDataGap> gaps = List.of();
 

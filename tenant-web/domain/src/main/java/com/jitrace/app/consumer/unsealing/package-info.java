@@ -6,7 +6,7 @@
  * <h2>What an opening changes</h2>
  *
  * <ul>
- *   <li><strong>The verdict</strong> is {@code MISMATCH} with the reason {@code status.opened}, whose argument is the
+ *   <li><strong>The verdict</strong> is {@code OPENED} with the reason {@code status.opened}, whose argument is the
  *       day. A sold item stays {@code SOLD} and gains the reason. The first browser also gets
  *       {@code status.opened-here}.
  *   <li><strong>The chain</strong> gets an {@code observe} of the kind {@code opened}, and no sale. A shop can still

@@ -1,5 +1,7 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.consumer.unsealing.ItemUnsealing;
+import com.jitrace.app.consumer.unsealing.SealStatus;
 import com.jitrace.app.consumer.verification.Verdict.Answer;
 import com.jitrace.app.consumer.verification.Verdict.Question;
 import com.jitrace.app.consumer.verification.Verdict.Reason;
@@ -55,7 +57,7 @@ public final class SampleVerdicts {
                 known ? subject.brand() : "",
                 known ? subject.domain() : "",
                 known ? subject.product() : Optional.empty(),
-                known ? reasons(state) : List.of(),
+                known ? reasons(state, day) : List.of(),
                 List.of(),
                 known ? subject.inside() : List.of(),
                 state == VerdictState.SOLD ? Optional.of(new Verdict.Sale(day, CITY, REGION)) : Optional.empty(),
@@ -67,31 +69,36 @@ public final class SampleVerdicts {
                                 ""))
                         : Optional.empty(),
                 checked ? PlaceComparison.at(state == VerdictState.MATCH ? REGION : ELSEWHERE) : PlaceComparison.NONE,
-                standing(state, month),
+                standing(state, month, new ItemUnsealing(now, day, REGION, "")),
                 new Verdict.Record(0, 0, now, List.of()),
                 ExpectedLabelContent.NONE,
                 PackVerdictReasons.NONE);
     }
 
-    private static Verdict.Standing standing(VerdictState state, String month) {
+    private static Verdict.Standing standing(VerdictState state, String month, ItemUnsealing unsealing) {
         return switch (state) {
             case REPEATED -> new Verdict.Standing(ItemState.RELEASED, "", CHECKS, REGIONS, month, 0);
             case SOLD -> new Verdict.Standing(ItemState.SOLD, "", 1, 1, month, 1);
+            case OPENED ->
+                new Verdict.Standing(
+                        ItemState.RELEASED, "", 1, 1, month, 0, new SealStatus(true, Optional.of(unsealing)));
             default -> Verdict.Standing.NONE;
         };
     }
 
-    private static List<Reason> reasons(VerdictState state) {
-        return List.of(new Reason(Question.ISSUED, Answer.FITS, "", ""), status(state), place(state), history(state));
+    private static List<Reason> reasons(VerdictState state, String day) {
+        return List.of(
+                new Reason(Question.ISSUED, Answer.FITS, "", ""), status(state, day), place(state), history(state));
     }
 
-    private static Reason status(VerdictState state) {
+    private static Reason status(VerdictState state, String day) {
         return switch (state) {
             case RECALLED -> new Reason(Question.STATUS, Answer.DIFFERS, "status.recalled", "");
             case STOLEN -> new Reason(Question.STATUS, Answer.DIFFERS, "status.stolen", "");
             case RETIRED -> new Reason(Question.STATUS, Answer.NOT_CHECKED, "status.retired", "");
             case CANCELLED -> new Reason(Question.STATUS, Answer.DIFFERS, "status.cancelled", "");
             case NOT_RELEASED -> new Reason(Question.STATUS, Answer.DIFFERS, "status.issued", "");
+            case OPENED -> new Reason(Question.STATUS, Answer.DIFFERS, VerdictRules.OPENED, day);
             case SOLD -> new Reason(Question.STATUS, Answer.DIFFERS, "status.sold", "");
             default -> new Reason(Question.STATUS, Answer.FITS, "status.released", "");
         };

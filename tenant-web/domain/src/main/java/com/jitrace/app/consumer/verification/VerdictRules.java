@@ -89,10 +89,12 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
         return new VerdictRules(state(facts, reasons), List.copyOf(reasons));
     }
 
-    /** Released verifiers refuse SOLD for an item without a sale, so it is a MISMATCH. */
-    private static boolean isOpenedUnsold(VerdictItemFacts facts) {
+    /** A sold item stays SOLD. A loss or an expiry is the graver news, so it stays a MISMATCH. */
+    private static boolean isOpened(VerdictItemFacts facts) {
         return facts.status().equals(ItemState.RELEASED)
-                && facts.seal().unsealing().isPresent();
+                && facts.seal().unsealing().isPresent()
+                && !facts.way().isGone()
+                && !isExpiredUnsold(facts);
     }
 
     /** Checks the conditions in the order of {@link VerdictState}; the caller has handled mistyped and unknown codes. */
@@ -107,10 +109,11 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
             return VerdictState.CANCELLED;
         } else if (facts.status().equals(ItemState.ISSUED) || facts.status().isEmpty()) {
             return VerdictState.NOT_RELEASED;
+        } else if (isOpened(facts)) {
+            return VerdictState.OPENED;
         } else if (facts.status().equals(ItemState.CONSUMED)
                 || facts.way().isGone()
                 || isExpiredUnsold(facts)
-                || isOpenedUnsold(facts)
                 || has(reasons, Question.PLACE, Answer.DIFFERS)) {
             return VerdictState.MISMATCH;
         } else if (facts.status().equals(ItemState.SOLD)) {

@@ -13,6 +13,7 @@ public enum VerdictState {
     RETIRED,
     CANCELLED,
     NOT_RELEASED,
+    OPENED,
     MISMATCH,
     SOLD,
     YOURS,

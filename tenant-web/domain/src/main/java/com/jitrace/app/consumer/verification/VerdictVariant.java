@@ -20,8 +20,8 @@ record VerdictVariant(String key, String colour) {
     static final VerdictVariant OTHER_REGION = new VerdictVariant("MISMATCH.other-region", "blue");
     static final VerdictVariant OTHER_MARKET = new VerdictVariant("MISMATCH", "blue");
     static final VerdictVariant BUILT_IN = new VerdictVariant("MISMATCH.built-in", "blue");
-    static final VerdictVariant JUST_OPENED = new VerdictVariant("MISMATCH.opened", "blue");
-    static final VerdictVariant OPENED_BY_OTHERS = new VerdictVariant("MISMATCH.opened-before", "amber");
+    static final VerdictVariant JUST_OPENED = new VerdictVariant("OPENED", "blue");
+    static final VerdictVariant OPENED_BY_OTHERS = new VerdictVariant("OPENED.before", "amber");
     static final VerdictVariant SUPPLIED = new VerdictVariant("SOLD.supplied", "blue");
     static final VerdictVariant TESTER = new VerdictVariant("REPEATED.tester", "blue");
     static final VerdictVariant EXPIRED = new VerdictVariant("MISMATCH.expired", "amber");
@@ -48,6 +48,7 @@ record VerdictVariant(String key, String colour) {
                         verdict.isSaid(VerdictWording.WARNED) ? verdict.argumentOf(VerdictWording.WARNED) : "grey");
             case MATCH, YOURS -> new VerdictVariant(state, "green");
             case REPEATED -> ofChecks(verdict).orElseGet(() -> repeated(verdict));
+            case OPENED -> opened(verdict);
             case MISMATCH -> mismatch(verdict);
             case SOLD ->
                 verdict.isSaid(VerdictRules.CUSTOMER_RECALLED)

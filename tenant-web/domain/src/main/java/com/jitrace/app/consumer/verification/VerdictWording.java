@@ -174,11 +174,9 @@ public final class VerdictWording {
     public Optional<String> opened() {
         return verdict.unsealing()
                 .map(first -> first.openedOn().isEmpty()
-                        ? text.say("verdict.MISMATCH.opened.no-day.head")
+                        ? text.say("verdict.OPENED.no-day.head")
                         : text.say(
-                                first.area().isEmpty()
-                                        ? "verdict.MISMATCH.opened.no-place.head"
-                                        : "verdict.MISMATCH.opened.head",
+                                first.area().isEmpty() ? "verdict.OPENED.no-place.head" : "verdict.OPENED.head",
                                 day(LocalDate.parse(first.openedOn())),
                                 place(first.area())));
     }

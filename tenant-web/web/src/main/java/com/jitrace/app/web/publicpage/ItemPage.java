@@ -22,7 +22,12 @@ import java.util.Set;
 /** A verdict's page in one language, for the template: the verdict and the product that it is about, and the sections below them. */
 public final class ItemPage {
     private static final Set<VerdictState> PLACE_MATTERS = Set.of(
-            VerdictState.OPEN, VerdictState.MATCH, VerdictState.MISMATCH, VerdictState.SOLD, VerdictState.REPEATED);
+            VerdictState.OPEN,
+            VerdictState.MATCH,
+            VerdictState.OPENED,
+            VerdictState.MISMATCH,
+            VerdictState.SOLD,
+            VerdictState.REPEATED);
 
     private final Verdict verdict;
     private final Texts text;

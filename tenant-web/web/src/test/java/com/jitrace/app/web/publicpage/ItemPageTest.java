@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.jitrace.app.consumer.page.BrandContent;
+import com.jitrace.app.consumer.unsealing.ItemUnsealing;
+import com.jitrace.app.consumer.unsealing.SealStatus;
 import com.jitrace.app.consumer.verification.ExpectedLabelContent;
 import com.jitrace.app.consumer.verification.PackPageContent;
 import com.jitrace.app.consumer.verification.PackVerdictReasons;
@@ -408,6 +410,9 @@ class ItemPageTest {
     private static final long TIME = 1_790_000_000_000L;
 
     private static Verdict verdict(VerdictState state, String brand, Verdict.Sale sale, List<Reason> reasons) {
+        SealStatus seal = state == VerdictState.OPENED
+                ? new SealStatus(true, Optional.of(new ItemUnsealing(TIME, "2026-10-05", "FR-IDF", "")))
+                : SealStatus.UNWATCHED;
         return new Verdict(
                 state,
                 "ABC",
@@ -427,7 +432,7 @@ class ItemPageTest {
                 Optional.of(sale),
                 Optional.of(new Verdict.Recall("lot", "L-19", "The cork leaks", "Bring the bottle back.")),
                 PlaceComparison.NONE,
-                new Verdict.Standing("released", "L-19", 7, 3, "2026-10", 2),
+                new Verdict.Standing("released", "L-19", 7, 3, "2026-10", 2, seal),
                 new Verdict.Record(5, TIME, TIME + 1_000, List.of()),
                 ExpectedLabelContent.NONE,
                 PackVerdictReasons.NONE);

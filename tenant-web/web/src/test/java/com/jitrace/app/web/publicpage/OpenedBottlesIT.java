@@ -76,7 +76,7 @@ class OpenedBottlesIT {
                         .text());
 
         assertThat(pages).allSatisfy(page -> assertThat(page).contains(bottles.ref() + "-A", " in Shantou"));
-        assertThat(ReleasedCheckers.accept(bottles, 0)).isEqualTo("MISMATCH");
+        assertThat(ReleasedCheckers.accept(bottles, 0)).isEqualTo("OPENED");
         assertThat(bottles.acts(0)).containsExactly("release", "ship", "observe");
         assertThat(events("item.opened", bottles)).isEqualTo(1);
         assertThat(events("voucher.given", bottles)).isEqualTo(1);
@@ -116,7 +116,7 @@ class OpenedBottlesIT {
                 .as("in another prefecture")
                 .isEqualTo("MEDIUM");
 
-        assertThat(ReleasedCheckers.accept(bottles, 0)).isEqualTo("MISMATCH");
+        assertThat(ReleasedCheckers.accept(bottles, 0)).isEqualTo("OPENED");
         assertThat(BRAND.user
                         .post("visits/scans", Body.of("code", bottles.code(0)))
                         .object()
@@ -187,7 +187,7 @@ class OpenedBottlesIT {
                 .doesNotContain("Chaonan");
 
         assertThat(open(bottles, 1, "city=")).as("without a place").containsPattern("Opened on [^<]*\\d{4}\\.<");
-        assertThat(ReleasedCheckers.accept(bottles, 1)).isEqualTo("MISMATCH");
+        assertThat(ReleasedCheckers.accept(bottles, 1)).isEqualTo("OPENED");
     }
 
     @Test

@@ -241,7 +241,7 @@ class WarningsEverywhereIT {
         APPLICATION.settleAndPublish();
         APPLICATION.clock().move(Duration.ofDays(1));
         APPLICATION.settleAndPublish();
-        scene("opened by others", wine.code(0), "MISMATCH amber");
+        scene("opened by others", wine.code(0), "OPENED amber");
 
         List<String> regions = List.of("DE-HH", "SE-AB", "DE-BY");
         for (int person = 1; person <= 6; person++) {
@@ -307,7 +307,7 @@ class WarningsEverywhereIT {
         softly.assertThat(exported.text())
                 .as(scene.name())
                 .doesNotContain("does not match its proof", "could not be loaded");
-        if (List.of("MISMATCH", "REPEATED").contains(live.state())) {
+        if (List.of("OPENED", "MISMATCH", "REPEATED").contains(live.state())) {
             softly.assertThat(exported.headline()).as(scene.name()).isEqualTo(live.headline());
             softly.assertThat(exported.text()).as(scene.name()).contains("The proof does not cover them");
         }

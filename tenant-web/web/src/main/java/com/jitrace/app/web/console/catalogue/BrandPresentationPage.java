@@ -25,6 +25,7 @@ public class BrandPresentationPage {
             "OPEN",
             "REPEATED",
             "MISMATCH",
+            "OPENED",
             "SOLD",
             "RECALLED",
             "NOT_RELEASED",

@@ -100,8 +100,10 @@ public class ItemVerdictsResource {
             goods that a receiver reported missing (`status.missing`), unsold goods from an [expired \
             lot](/manual/docs/trace/trade.md#lots) (`status.expired`), and goods that the brand has [marked as lost \
             or stolen](/manual/docs/protect/market.md) (`status.lost`). A part of a set or product has this state \
-            too (`status.consumed`), because released checkers compute it so. Its page is blue, and names what it \
-            belongs to.
+            too (`status.consumed`). Its page is blue, and names what it belongs to.
+            - **OPENED** is an unsold item whose hidden code was used to [record its \
+            opening](/manual/docs/protect/hidden-code.md#opened) (`status.opened`). A sold item stays SOLD and gains \
+            that reason.
             - **SOLD** is blue unless the item has an owner, has expired, or its checks warn. The page shows the \
             checks since the sale (`checks.sinceSale` in the JSON), and says so if only the buyer recorded the sale.
             - **OPEN** is the normal first verdict for a good item, until the consumer gives a place. It also \
