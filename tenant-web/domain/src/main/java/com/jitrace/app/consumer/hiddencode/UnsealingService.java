@@ -7,17 +7,27 @@ import com.jitrace.app.consumer.scananalysis.ItemExpectedLocation;
 import com.jitrace.app.consumer.unsealing.ItemOpenedEvent;
 import com.jitrace.app.consumer.unsealing.ItemUnsealing;
 import com.jitrace.app.consumer.unsealing.OpenedItemRepository;
+import com.jitrace.app.consumer.unsealing.UnsealingObservation;
 import com.jitrace.app.consumer.unsealing.UnsealingWithdrawnEvent;
+import com.jitrace.app.consumer.verification.RecordedCityName;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.geo.Regions;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.sync.document.CommitmentFactory;
+import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventPlace;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.Optional;
 import java.util.Set;
 
 /** Records that items were opened, and takes such a record back. The caller has checked the hidden code or the user's right. */
@@ -28,7 +38,8 @@ class UnsealingService {
 
     private final Databases databases;
     private final OpenedItemRepository openedItemRepository;
-    private final UnsealingOutboxRepository unsealingOutboxRepository;
+    private final Outbox outbox;
+    private final CommitmentFactory commitmentFactory;
     private final CheckCountWorker checkCountWorker;
     private final EventPublisher eventPublisher;
 
@@ -36,12 +47,14 @@ class UnsealingService {
     UnsealingService(
             Databases databases,
             OpenedItemRepository openedItemRepository,
-            UnsealingOutboxRepository unsealingOutboxRepository,
+            Outbox outbox,
+            CommitmentFactory commitmentFactory,
             CheckCountWorker checkCountWorker,
             EventPublisher eventPublisher) {
         this.databases = databases;
         this.openedItemRepository = openedItemRepository;
-        this.unsealingOutboxRepository = unsealingOutboxRepository;
+        this.outbox = outbox;
+        this.commitmentFactory = commitmentFactory;
         this.checkCountWorker = checkCountWorker;
         this.eventPublisher = eventPublisher;
     }
@@ -71,7 +84,7 @@ class UnsealingService {
         IssuedItem issued = item.issued();
         boolean added = openedItemRepository.addFirst(issued.ref(), issued.index(), first, partner);
         if (added) {
-            unsealingOutboxRepository.addOpened(item, first);
+            submitOpened(item, first);
             eventPublisher.publish(new ItemOpenedEvent(
                     issued.ref(),
                     issued.index(),
@@ -94,9 +107,29 @@ class UnsealingService {
         IssuedItem issued = item.issued();
         databases.inTransaction(issued.brand(), () -> {
             openedItemRepository.withdraw(issued.ref(), issued.index());
-            unsealingOutboxRepository.addWithdrawn(item);
+            submit(item, UnsealingObservation.WITHDRAWN, EventDetails.none());
             eventPublisher.publish(new UnsealingWithdrawnEvent(issued.ref(), issued.index(), account, item.now()));
             return true;
         });
+    }
+
+    private void submitOpened(OwnableItem item, ItemUnsealing unsealing) {
+        String region = AreaHierarchy.region(unsealing.area());
+        EventDetails details = EventDetails.none();
+        if (Regions.known(region)) {
+            String commitment = commitmentFactory.createCommitment(CanonicalJson.EMPTY
+                    .with("city", RecordedCityName.of(unsealing.area()))
+                    .with("day", unsealing.openedOn()));
+            details = details.withPlace(new EventPlace(AreaHierarchy.country(region), region, Optional.of(commitment)));
+        }
+        submit(item, UnsealingObservation.OPENED, details);
+    }
+
+    /** The step waits in the outbox while the chain stands still. */
+    private void submit(OwnableItem item, UnsealingObservation step, EventDetails details) {
+        outbox.addAgain(
+                item.issued().brand(),
+                item.brandParty(),
+                step.about(item.issued().ref(), item.issued().index(), details));
     }
 }

@@ -57,7 +57,7 @@ public class MovementImporter implements Importer {
     private final MovementService movementService;
     private final LotRepository lotRepository;
     private final PackStepService packStepService;
-    private final ItemLotQueries itemLotQueries;
+    private final RowGtinAndLotValidator rowGtinAndLotValidator;
     private final UploadedZipRepository uploadedZipRepository;
     private final MovementRoles movementRoles;
 
@@ -69,7 +69,7 @@ public class MovementImporter implements Importer {
             MovementService movementService,
             LotRepository lotRepository,
             PackStepService packStepService,
-            ItemLotQueries itemLotQueries,
+            RowGtinAndLotValidator rowGtinAndLotValidator,
             UploadedZipRepository uploadedZipRepository,
             MovementRoles movementRoles) {
         this.unitOfWork = unitOfWork;
@@ -78,7 +78,7 @@ public class MovementImporter implements Importer {
         this.movementService = movementService;
         this.lotRepository = lotRepository;
         this.packStepService = packStepService;
-        this.itemLotQueries = itemLotQueries;
+        this.rowGtinAndLotValidator = rowGtinAndLotValidator;
         this.uploadedZipRepository = uploadedZipRepository;
         this.movementRoles = movementRoles;
     }
@@ -181,7 +181,7 @@ public class MovementImporter implements Importer {
                                 .inLine(step.row())));
             }
         }
-        RowGtinAndLotValidator.checkLots(itemLotQueries, check, read);
+        rowGtinAndLotValidator.checkLots(check, read);
         ValidatedSteps steps = movementService.check(MovementStep.innermostFirst(
                 read.stream().filter(step -> !check.hasFault(step.row())).toList()));
         new MovementImportOutcomeReporter(check, shipmentAddresseeFinder.names(self)).add(steps);

@@ -5,7 +5,10 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
+import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.chain.entry.RevokeAuthorisationStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -20,7 +23,8 @@ class FormerTerritoryRevocationTask implements ScheduledTask {
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final TerritoryRepository rows;
-    private final TerritoryOutboxRepository territoryOutboxRepository;
+    private final Outbox outbox;
+    private final ReadModelQueries readModelQueries;
     private final Clock clock;
 
     @Inject
@@ -28,12 +32,14 @@ class FormerTerritoryRevocationTask implements ScheduledTask {
             Databases databases,
             OrganisationDirectory organisationDirectory,
             TerritoryRepository rows,
-            TerritoryOutboxRepository territoryOutboxRepository,
+            Outbox outbox,
+            ReadModelQueries readModelQueries,
             Clock clock) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.rows = rows;
-        this.territoryOutboxRepository = territoryOutboxRepository;
+        this.outbox = outbox;
+        this.readModelQueries = readModelQueries;
         this.clock = clock;
     }
 
@@ -55,19 +61,23 @@ class FormerTerritoryRevocationTask implements ScheduledTask {
                 .flatMap(row -> unused(row, now).stream())
                 .distinct()
                 .toList();
-        unused.forEach(authorisation -> territoryOutboxRepository.revoke(brand, authorisation));
+        unused.forEach(authorisation ->
+                outbox.addAgain(brand.organisation(), brand.id(), new RevokeAuthorisationStatement(authorisation)));
         return unused.size();
     }
 
     private List<String> unused(TerritoryDecision row, long now) {
-        List<CertifiedAuthorisation> given = territoryOutboxRepository.authorisationsOf(row.party());
+        List<CertifiedAuthorisation> given = readModelQueries.authorisationsOf(row.party());
         PartnerTerritory territory = PartnerTerritory.of(given, rows.of(row.party()));
         return given.stream()
                 .filter(one -> one.lasts(now))
                 .map(CertifiedAuthorisation::id)
-                .filter(id -> row.replaces().contains(id)
-                        && !territory.needs(id, now)
-                        && !territoryOutboxRepository.isPassedOn(id, now))
+                .filter(id -> row.replaces().contains(id) && !territory.needs(id, now) && !isPassedOn(id, now))
                 .toList();
+    }
+
+    private boolean isPassedOn(String authorisation, long now) {
+        return readModelQueries.authorisations().stream()
+                .anyMatch(one -> one.parent().equals(authorisation) && one.lasts(now));
     }
 }

@@ -7,11 +7,14 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.consent.SupplyConsentRequestService;
 import com.jitrace.app.supply.link.StandInOriginService;
+import com.jitrace.app.supply.part.SupplierCodeBatchRepository;
 import com.jitrace.app.supply.recall.RecallCoverage;
+import com.jitrace.app.supply.recall.RecallQueries;
 import com.jitrace.app.sync.projection.EntryCertifiedEvent;
 import com.jitrace.app.sync.projection.Projector;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.Set;
 
 /** Tells each maker whose pages a manufacturer's recall of supplied parts turns red. */
@@ -20,7 +23,8 @@ class ManufacturerRecallListener implements DomainEventListener {
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final Projector projector;
-    private final ManufacturerRecallQueries manufacturerRecallQueries;
+    private final SupplierCodeBatchRepository supplierCodeBatchRepository;
+    private final RecallQueries recallQueries;
     private final StandInOriginService standInOriginService;
     private final SupplyConsentRequestService supplyConsentRequestService;
 
@@ -29,13 +33,15 @@ class ManufacturerRecallListener implements DomainEventListener {
             Databases databases,
             OrganisationDirectory organisationDirectory,
             Projector projector,
-            ManufacturerRecallQueries manufacturerRecallQueries,
+            SupplierCodeBatchRepository supplierCodeBatchRepository,
+            RecallQueries recallQueries,
             StandInOriginService standInOriginService,
             SupplyConsentRequestService supplyConsentRequestService) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.projector = projector;
-        this.manufacturerRecallQueries = manufacturerRecallQueries;
+        this.supplierCodeBatchRepository = supplierCodeBatchRepository;
+        this.recallQueries = recallQueries;
         this.standInOriginService = standInOriginService;
         this.supplyConsentRequestService = supplyConsentRequestService;
     }
@@ -59,8 +65,7 @@ class ManufacturerRecallListener implements DomainEventListener {
                 .isPresent()) {
             // a read model that is being rebuilt would not have the recall
             projector.follow(customer);
-            for (RecallCoverage recall :
-                    databases.readOnly(customer, () -> manufacturerRecallQueries.publishedAt(entry.blockTime()))) {
+            for (RecallCoverage recall : databases.readOnly(customer, () -> publishedAt(entry.blockTime()))) {
                 recall.items()
                         .forEach((ref, items) -> standInOriginService
                                 .originalsOf(ref, items)
@@ -72,5 +77,12 @@ class ManufacturerRecallListener implements DomainEventListener {
             }
         }
         return Result.DONE;
+    }
+
+    /** Returns the manufacturer's recalls of this time that are in force; none if it has never taken another brand's goods. */
+    private List<RecallCoverage> publishedAt(long blockTime) {
+        return supplierCodeBatchRepository.hasStandIns()
+                ? recallQueries.coverages(flag -> flag.blockTime() == blockTime)
+                : List.of();
     }
 }
