@@ -13,7 +13,9 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.util.Collection;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -42,8 +44,9 @@ final class DatabaseTlsOptions {
         if (choice.authorities().isPresent()) {
             Path store = stores.resolve(
                     "database-authorities" + (choice.number() == External.FIRST ? "" : "-" + choice.number()) + ".jks");
-            writeStore(choice.authorities().get(), store, choice.setting("CA"));
-            return "sslMode=VERIFY_CA&" + trusting(store, STORE_PASSWORD);
+            boolean namesItsServers = writeStore(choice.authorities().get(), store, choice.setting("CA")).stream()
+                    .allMatch(DatabaseTlsOptions::isOfOneServer);
+            return "sslMode=" + (namesItsServers ? "VERIFY_CA&" : "VERIFY_IDENTITY&") + trusting(store, STORE_PASSWORD);
         }
         if (LOOPBACK.matcher(choice.url()).matches()) {
             return "sslMode=PREFERRED&allowPublicKeyRetrieval=true&" + OWN_STORES_ONLY;
@@ -52,14 +55,20 @@ final class DatabaseTlsOptions {
         return "sslMode=VERIFY_IDENTITY&" + trusting(ofTheJdk, JDK_STORE_PASSWORD);
     }
 
+    /** A MySQL server generates an authority for itself alone, and its certificate has no host name. Any other one may vouch for strangers too. */
+    private static boolean isOfOneServer(Certificate authority) {
+        return authority instanceof X509Certificate x509
+                && x509.getSubjectX500Principal().getName().matches("CN=MySQL_Server_.*_Auto_Generated_CA_Certificate");
+    }
+
     private static String trusting(Path store, String password) {
         return "trustCertificateKeyStoreType=JKS&trustCertificateKeyStorePassword=" + password
                 + "&trustCertificateKeyStoreUrl="
                 + URLEncoder.encode(store.toUri().toString(), StandardCharsets.UTF_8) + "&" + OWN_STORES_ONLY;
     }
 
-    /** Converts a PEM file of certificates into the format that the driver reads. */
-    private static void writeStore(Path pem, Path store, String setting) {
+    /** Converts a PEM file of certificates into the format that the driver reads, and returns them. */
+    private static List<Certificate> writeStore(Path pem, Path store, String setting) {
         try (InputStream in = Files.newInputStream(pem)) {
             Collection<? extends Certificate> authorities =
                     CertificateFactory.getInstance("X.509").generateCertificates(in);
@@ -74,6 +83,7 @@ final class DatabaseTlsOptions {
             try (OutputStream out = Files.newOutputStream(store)) {
                 trusted.store(out, STORE_PASSWORD.toCharArray());
             }
+            return List.copyOf(authorities);
         } catch (IOException | GeneralSecurityException e) {
             throw new StartFailedException(
                     setting + " must be a file of certificates in PEM, and " + pem + " cannot be read as one: "

@@ -34,6 +34,19 @@ class DatabaseTlsOptionsTest {
             4ix3mOa1DA==
             -----END CERTIFICATE-----
             """;
+    private static final String OF_ONE_SERVER = """
+            -----BEGIN CERTIFICATE-----
+            MIIBjTCCAT+gAwIBAgIUZLgstqkRjosimDnI37dyF/OdfeowBQYDK2VwMDsxOTA3
+            BgNVBAMMME15U1FMX1NlcnZlcl84LjQuM19BdXRvX0dlbmVyYXRlZF9DQV9DZXJ0
+            aWZpY2F0ZTAgFw0yNzAxMDgwMDI5MzRaGA8yMTI2MTIxNTAwMjkzNFowOzE5MDcG
+            A1UEAwwwTXlTUUxfU2VydmVyXzguNC4zX0F1dG9fR2VuZXJhdGVkX0NBX0NlcnRp
+            ZmljYXRlMCowBQYDK2VwAyEAZ4Edy/6ArA3TdqgylKtctVhpneADLtq4um7ssXRJ
+            gPSjUzBRMB0GA1UdDgQWBBQD1N8TGQQGnCUGdRywYvPdYzSjNjAfBgNVHSMEGDAW
+            gBQD1N8TGQQGnCUGdRywYvPdYzSjNjAPBgNVHRMBAf8EBTADAQH/MAUGAytlcANB
+            AAAdwOWqWlCN8dXCoSuaKHSqbktxxHDclRTdHXqEHaa+AxQCN+YQcnAmdreE+d5W
+            zmgydvTh79t3NIaX18oS0Qg=
+            -----END CERTIFICATE-----
+            """;
     private static final String STORE = "trustCertificateKeyStoreUrl=";
 
     @TempDir
@@ -81,7 +94,7 @@ class DatabaseTlsOptionsTest {
     void whoeverIsNamedAsAuthorityIsTheOnlyOneTrustedAlsoOnThisMachine() throws Exception {
         for (String host : List.of("127.0.0.1:3306", "db.example")) {
             String options = options(host, Optional.of(pem(AUTHORITY + AUTHORITY)));
-            assertThat(options).contains("sslMode=VERIFY_CA").doesNotContain("allowPublicKeyRetrieval");
+            assertThat(options).contains("sslMode=VERIFY_IDENTITY").doesNotContain("allowPublicKeyRetrieval");
             String store =
                     options.substring(options.indexOf(STORE) + STORE.length()).split("&")[0];
             KeyStore trusted = KeyStore.getInstance("JKS");
@@ -91,6 +104,13 @@ class DatabaseTlsOptionsTest {
             }
             assertThat(trusted.size()).isEqualTo(2);
         }
+    }
+
+    @Test
+    void onlyTheAuthorityThatAServerMadeForItselfStandsInForItsName() throws IOException {
+        assertThat(options("db.example", Optional.of(pem(OF_ONE_SERVER)))).contains("sslMode=VERIFY_CA");
+        assertThat(options("db.example", Optional.of(pem(OF_ONE_SERVER + AUTHORITY))))
+                .contains("sslMode=VERIFY_IDENTITY");
     }
 
     @Test
