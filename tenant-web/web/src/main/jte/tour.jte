@@ -53,6 +53,9 @@
       @template.door(door, text.say("tour.role." + door.role()))
     @endfor
   </div>
+  <h2>${text.say("tour.audit")}</h2>
+  <p>${text.say("tour.audit.how")}</p>
+  <p class="commands" data-testid="audit-commands"><code>${tour.auditCommands()}</code></p>
   <p><a href="/demo?json=1">${text.say("tour.json")}</a></p>
 </main>
 </body>

@@ -32,6 +32,7 @@ public final class Main {
             if (pack.isPresent()) {
                 System.exit(pack.get().run());
             }
+            PublicLogCommand.of(rest, System.out).ifPresent(publicLog -> System.exit(publicLog.run()));
             Optional<VerifyCommand> command =
                     VerifyCommand.of(rest, System.out, VerificationProgress.onStandardError());
             System.exit(command.map(VerifyCommand::run).orElseGet(Main::usage));
@@ -76,6 +77,8 @@ public final class Main {
     private static int usage() {
         System.err.println(
                 "usage: chain.jar verify [--resume <folder>] <url or folder> [hash of the genesis] [another view of the chain]...");
+        System.err.println(
+                "       chain.jar verify --public <url> [hash of the genesis]   (what a closed chain shows to anybody)");
         System.err.println("       chain.jar verify <pack.zip> [hash of the genesis]   (the file of an item)");
         System.err.println("         exit code 0 sound, 1 corrupt, 2 fork evidence, 3 not readable");
         System.err.println("         --resume keeps in a folder what was verified; a later run goes on from there");

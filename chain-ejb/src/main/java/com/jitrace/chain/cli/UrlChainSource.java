@@ -110,7 +110,7 @@ final class UrlChainSource implements ChainSource, FileSet {
                     } else if (response.statusCode() == FORBIDDEN) {
                         throw new NodeAccessDeniedException(path
                                 + " answers 403; for a closed chain ask the node's operator for a new token and set JITRACE_CHAIN_TOKENS="
-                                + base + "=<token>");
+                                + base + "=<token>, or check its hashes with chain.jar verify --public");
                     } else if (response.statusCode() != BUSY || tries == BUSY_TRIES_MAX) {
                         throw new IOException(path + " answers " + response.statusCode());
                     }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 
 /** A log as C2SP tiles, at its signed checkpoint. It holds one tile of each level and one block at a time. */
 public final class TiledLogReader {
@@ -83,6 +84,20 @@ public final class TiledLogReader {
         }
         require(log.root().equals(checkpoint.root()) && block.isEmpty(), "the tiles do not lead to the checkpoint");
         return earlier;
+    }
+
+    /** Checks that the hashes of all leaves lead to the checkpoint, and that the higher tiles follow from them. It reads no entry. */
+    public void checkHashTiles() {
+        MerkleLogFrontier log = MerkleLogFrontier.EMPTY;
+        while (log.size() < checkpoint.size()) {
+            long end = Math.min(checkpoint.size(), log.size() + MerkleTiles.WIDTH);
+            log = log.append(
+                    LongStream.range(log.size(), end)
+                            .mapToObj(index -> hash(0, index))
+                            .toList(),
+                    this::compare);
+        }
+        require(log.root().equals(checkpoint.root()), "the tiles do not lead to the checkpoint");
     }
 
     /** The root that the log had at this size, from hash tiles alone: the subtrees that give it must lead on to the checkpoint. */

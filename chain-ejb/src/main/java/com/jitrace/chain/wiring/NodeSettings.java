@@ -58,9 +58,9 @@ public record NodeSettings(Path home, String origin, boolean create, int operato
                 Long.parseLong(value(properties, environment, "JITRACE_CHAIN_SEEN", "0")));
     }
 
-    /** Reads JITRACE_CHAIN_CLOSED. A misspelt value is refused, because it would leave the chain open. */
+    /** Reads JITRACE_CHAIN_CLOSED. The chain is closed unless it is false, because an open one shows every brand's sales to anybody. */
     public static ChainReadAccess readAccess(Properties properties, Map<String, String> environment) {
-        return switch (value(properties, environment, "JITRACE_CHAIN_CLOSED", "false")) {
+        return switch (value(properties, environment, "JITRACE_CHAIN_CLOSED", "true")) {
             case "false" -> ChainReadAccess.ANYBODY;
             case "true" -> new AdmittedAuditors(read(properties, environment).home(), Clock.systemUTC());
             default -> throw new IllegalArgumentException("JITRACE_CHAIN_CLOSED is true or false");

@@ -7,6 +7,8 @@ import com.jitrace.chain.adapter.http.ChainHttpApi;
 import com.jitrace.chain.adapter.http.ChainReadAccess;
 import com.jitrace.chain.adapter.http.HttpAnswer;
 import com.jitrace.chain.adapter.http.StandaloneHttpServer;
+import com.jitrace.chain.proof.FileSet;
+import com.jitrace.chain.proof.TiledLogReader;
 import com.jitrace.chain.wiring.AdmittedAuditors;
 import com.jitrace.chain.wiring.ChainNode;
 import com.jitrace.chain.wiring.NodeSettings;
@@ -19,6 +21,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -26,7 +29,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A closed chain shows hashes to anybody, and its content to admitted auditors. */
+/** A chain is closed by default: it shows hashes to anybody, and its content to admitted auditors. */
 class ClosedChainTest {
     private static final List<String> CLOSED = List.of(
             "blocks",
@@ -47,7 +50,8 @@ class ClosedChainTest {
     static void aNodeWithOneBlock() throws Exception {
         opened = ChainNode.open(NodeSettings.at(home));
         assertThat(opened.node().awaitBlockAfter(0, 60_000)).isTrue();
-        reads = new ChainHttpApi(opened.node(), access("true"));
+        reads = new ChainHttpApi(
+                opened.node(), NodeSettings.readAccess(new Properties(), Map.of("JITRACE_HOME", home.toString())));
     }
 
     @AfterAll
@@ -86,6 +90,7 @@ class ClosedChainTest {
         for (String path : CLOSED) {
             assertThat(ask(path, "").status()).as(path).isEqualTo(403);
         }
+        assertThat(access("false").admits("")).isTrue();
         assertThatThrownBy(() -> access("yes")).hasMessageContaining("true or false");
     }
 
@@ -105,6 +110,43 @@ class ClosedChainTest {
         auditors(0, "dismiss", "customs");
         assertThat(ask("blocks/1", token).status()).isEqualTo(403);
         assertThat(auditors(1, "dismiss", "../chain/genesis.json")).contains("small letters");
+    }
+
+    @Test
+    void aStrangerVerifiesTheHashesButNeverPassesAReplay() throws IOException {
+        try (StandaloneHttpServer server = new StandaloneHttpServer(reads, 0)) {
+            String address = "http://127.0.0.1:" + server.port();
+            ByteArrayOutputStream said = new ByteArrayOutputStream();
+            PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
+
+            assertThat(PublicLogCommand.of(List.of("--public", address), out)
+                            .orElseThrow()
+                            .run())
+                    .isZero();
+            assertThat(said.toString(StandardCharsets.UTF_8)).contains("signed by 1 of 1", "not checked: the entries");
+            assertThat(PublicLogCommand.of(List.of("--public", address, "0".repeat(64)), out)
+                            .orElseThrow()
+                            .run())
+                    .isEqualTo(VerifyCommand.CORRUPT);
+            assertThat(VerifyCommand.of(List.of(address), out, VerificationProgress.onStandardError())
+                            .orElseThrow()
+                            .run())
+                    .isEqualTo(VerifyCommand.UNREADABLE);
+        }
+    }
+
+    @Test
+    void aChangedHashTileIsFoundWithoutEntries() throws IOException {
+        FileSet lying = path -> {
+            byte[] bytes = reads.answer("GET", path, "").body().clone();
+            if (path.startsWith("/chain/tile/0/")) {
+                bytes[0] ^= 1;
+            }
+            return Optional.of(bytes);
+        };
+        TiledLogReader log = new TiledLogReader(lying, opened.node().genesis().chainId());
+
+        assertThatThrownBy(log::checkHashTiles).hasMessageContaining("do not lead to the checkpoint");
     }
 
     @Test

@@ -34,7 +34,6 @@ public final class Running {
             "JITRACE_JVM_OPTIONS",
             "JITRACE_PROXIES",
             "JITRACE_CHAIN_CLOSED",
-            "JITRACE_CHAIN_RULES",
             "JITRACE_DEMO_PARTS",
             "JITRACE_MAIL_SERVER",
             "JITRACE_MAIL_FROM");

@@ -26,6 +26,9 @@ final class SharedProduct implements AutoCloseable {
                 Map.of(
                         "JITRACE_DEMO_PARTS",
                         "true",
+                        // the walks mirror the chain, and change its files
+                        "JITRACE_CHAIN_CLOSED",
+                        "false",
                         "JITRACE_PROXIES",
                         "127.0.0.1",
                         "JITRACE_MAIL_SERVER",

@@ -70,7 +70,6 @@ public final class RunningPlatform implements AutoCloseable {
     void start() {
         settings.lines().forEach(say);
         say.accept("places        " + settings.web().places().check());
-        settings.web().warning().ifPresent(say);
         refuseOtherJava(Runtime.version().feature());
         try {
             DataFolder home = opened(DataFolder.open(settings.home(), say));
@@ -226,6 +225,7 @@ public final class RunningPlatform implements AutoCloseable {
         environment.put(
                 "JITRACE_IDENTITY_PROVIDERS", settings.web().identityProviders().listed());
         environment.put("JITRACE_OUTBOUND_HOSTS", settings.web().outboundHosts().listed());
+        settings.web().movedFrom().ifPresent(url -> environment.put("JITRACE_MOVED_FROM", url));
         settings.web().nameServer().ifPresent(server -> environment.put("JITRACE_NAME_SERVER", server));
         settings.web().monitors().address().ifPresent(address -> environment.put("JITRACE_MONITORING", address));
         environment.putAll(Map.of(

@@ -49,7 +49,7 @@ class BesideIT {
 
     @BeforeAll
     static void start() throws IOException {
-        site = DemoSite.open("beside", Map.of("JITRACE_VALIDATORS", "4"));
+        site = DemoSite.open("beside", Map.of("JITRACE_VALIDATORS", "4", "JITRACE_CHAIN_CLOSED", "false"));
         beside = new ValidatorProcesses(site);
         brand = new OrganisationClient(site, site.apiKey("brand-admin"));
     }

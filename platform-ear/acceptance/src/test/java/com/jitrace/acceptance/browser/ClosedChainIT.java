@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** With JITRACE_CHAIN_CLOSED a stranger reads no sale, while a consumer and an auditor can still check. */
+/** Under the default settings a stranger reads no sale, while a consumer and an auditor can still check. */
 @Tag("deep-installation")
 class ClosedChainIT {
     private static DemoSite site;
@@ -27,7 +27,7 @@ class ClosedChainIT {
 
     @BeforeAll
     static void start() throws IOException {
-        site = DemoSite.open("closed", Map.of("JITRACE_CHAIN_CLOSED", "true", "JITRACE_CHAIN_RULES", "1"));
+        site = DemoSite.open("closed", Map.of());
         stranger = new OrganisationClient(site, "");
     }
 
@@ -90,18 +90,11 @@ class ClosedChainIT {
     @Test
     void anAuditorVerifiesUntilDismissed() throws Exception {
         String home = site.home().toString();
+        assertThat(chainJar(0, "", "verify", "--public", site.url())).contains("sound: ", "not checked: the entries");
         String token = chainJar(0, "", "auditors", home, "admit", "customs", "30");
         assertThat(chainJar(0, token, "verify", site.url())).contains("sound: ");
         chainJar(0, "", "auditors", home, "dismiss", "customs");
         assertThat(chainJar(3, token, "verify", site.url())).contains("JITRACE_CHAIN_TOKENS");
-    }
-
-    @Test
-    void theSettingOfTheRulesReachesTheApplicationToo() {
-        JsonObject item = stranger.get(
-                        path("SOLD").replace("/01/", "/api/v1/items/").replace("/21/", "/") + "/owner")
-                .getAsJsonObject();
-        assertThat(item.get("returnable").getAsBoolean()).isFalse();
     }
 
     private static String chainJar(int exitCode, String token, String... words)

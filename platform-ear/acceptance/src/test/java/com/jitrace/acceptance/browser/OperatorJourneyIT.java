@@ -23,6 +23,7 @@ class OperatorJourneyIT {
             new FirstLabelWalk(empty, browser).walk();
             new FirstDayWalk(empty, browser).walk();
             ProxyWalk visitors = new ProxyWalk(empty);
+            visitors.aVisitorReadsNoEntryOfTheChain();
             visitors.twoVisitorsHaveSeparateLimits();
             visitors.aVisitorCannotInventAnAddress();
             visitors.aForgedHeaderFromAnUntrustedPeerChangesNothing();

@@ -35,6 +35,12 @@ final class ProxyWalk {
         Socket open() throws IOException;
     }
 
+    void aVisitorReadsNoEntryOfTheChain() throws IOException {
+        Line visitor = () -> site.visit("127.0.5.5");
+        assertThat(status(visitor, "GET /chain/genesis", "", "")).isEqualTo(200);
+        assertThat(status(visitor, "GET /chain/entries/0", "", "")).isEqualTo(403);
+    }
+
     void twoVisitorsHaveSeparateLimits() throws IOException {
         assertThat(isLimited(() -> site.visit("127.0.1.5"), attempt -> "")).isTrue();
         assertThat(status(() -> site.visit("127.0.2.5"), "")).isEqualTo(NO_SUCH_INVITATION);
@@ -94,11 +100,15 @@ final class ProxyWalk {
 
     /** Tries an invented invitation and returns the status of the answer. */
     private int status(Line line, String headers) throws IOException {
+        return status(line, "POST /api/v1/invitations/acceptances", headers, BODY);
+    }
+
+    private int status(Line line, String methodAndPath, String headers, String body) throws IOException {
         try (Socket socket = line.open()) {
             socket.setSoTimeout(ANSWERS_WITHIN_MILLIS);
-            String request = "POST /api/v1/invitations/acceptances HTTP/1.1\r\nHost: "
+            String request = methodAndPath + " HTTP/1.1\r\nHost: "
                     + URI.create(site.url()).getHost() + "\r\nContent-Type: application/json\r\nContent-Length: "
-                    + BODY.length() + "\r\nConnection: close\r\n" + headers + "\r\n" + BODY;
+                    + body.length() + "\r\nConnection: close\r\n" + headers + "\r\n" + body;
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             String first = String.valueOf(
                     new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))

@@ -41,8 +41,6 @@ final class PublicSite implements Site, AutoCloseable {
                         "false",
                         "JITRACE_BASE_URL",
                         "https://" + NAME,
-                        "JITRACE_PROXIES",
-                        "127.0.0.1",
                         "JITRACE_NAME_SERVER",
                         names.address()));
         return new PublicSite(names, platform, TlsProxy.start(home.resolve("proxy"), NAME, platform.url()));

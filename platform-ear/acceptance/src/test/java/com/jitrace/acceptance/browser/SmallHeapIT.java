@@ -47,7 +47,8 @@ import org.junit.jupiter.api.Test;
 @Tag("benchmark")
 @Tag("deep-installation")
 class SmallHeapIT {
-    private static final Map<String, String> SETTINGS = Map.of("JITRACE_HEAP_MB", "384");
+    private static final Map<String, String> SETTINGS =
+            Map.of("JITRACE_HEAP_MB", "384", "JITRACE_CHAIN_CLOSED", "false");
 
     /** With the collector of production, for which a large array is hardest to place. */
     private static final Map<String, String> SMALLEST = Map.of(

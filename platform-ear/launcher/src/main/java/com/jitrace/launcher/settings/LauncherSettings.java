@@ -25,6 +25,7 @@ public record LauncherSettings(
     /**
      * @param port 0 for any free port (tests)
      * @param publicUrl the fixed public address, without a slash at the end; empty = the address at which the server listens
+     * @param movedFrom the earlier public address, with which the operator confirms a change
      * @param nameServer DNS server for the records that prove the ownership of a domain, host or host:port; empty = the system's resolver
      * @param proxies that may name the clients for whom they ask
      * @param monitors for programs that watch the platform
@@ -33,6 +34,7 @@ public record LauncherSettings(
             String bind,
             int port,
             Optional<String> publicUrl,
+            Optional<String> movedFrom,
             Optional<String> nameServer,
             TrustedProxySettings proxies,
             Monitors monitors,
@@ -55,6 +57,10 @@ public record LauncherSettings(
         }
 
         public boolean loopback() {
+            return isLoopback(bind);
+        }
+
+        private static boolean isLoopback(String bind) {
             return bind.equals("127.0.0.1") || bind.equals("::1") || bind.equals("localhost");
         }
 
@@ -63,6 +69,7 @@ public record LauncherSettings(
                     bind,
                     chosenPort,
                     publicUrl,
+                    movedFrom,
                     nameServer,
                     proxies,
                     monitors,
@@ -70,15 +77,6 @@ public record LauncherSettings(
                     identityProviders,
                     outboundHosts,
                     places);
-        }
-
-        /** A likely mistake that does not prevent the start. The server speaks plain HTTP, so a proxy ends the TLS of the public address. */
-        public Optional<String> warning() {
-            return publicUrl
-                    .filter(url ->
-                            url.startsWith("https:") && proxies.networks().isEmpty())
-                    .map(url -> "WARNING: JITRACE_PROXIES names no proxy, so all visitors of " + url + " count as one"
-                            + " and share their limits. Set it to the address of your proxy, like 127.0.0.1");
         }
 
         public String localUrl() {
@@ -272,11 +270,13 @@ public record LauncherSettings(
         Path root = Path.of(or(lookUp, "JITRACE_ROOT", ".")).toAbsolutePath().normalize();
         Path home = root.resolve(or(lookUp, "JITRACE_HOME", "work")).normalize();
         boolean demo = yes(lookUp, "JITRACE_DEMO", yes(lookUp, "JITRACE_DEMO_DEFAULT", false));
-        TrustedProxySettings proxies = TrustedProxySettings.read(or(lookUp, "JITRACE_PROXIES", ""));
+        String bind = or(lookUp, "JITRACE_BIND", "127.0.0.1");
+        TrustedProxySettings proxies = proxies(lookUp, bind);
         Web web = new Web(
-                or(lookUp, "JITRACE_BIND", "127.0.0.1"),
+                bind,
                 port(lookUp),
                 optional(lookUp, "JITRACE_BASE_URL"),
+                optional(lookUp, "JITRACE_MOVED_FROM"),
                 optional(lookUp, "JITRACE_NAME_SERVER"),
                 proxies,
                 new Monitors(optional(lookUp, "JITRACE_MONITORING"), or(lookUp, "JITRACE_LOG_FORMAT", "text")),
@@ -306,7 +306,7 @@ public record LauncherSettings(
                         number(lookUp, "JITRACE_CHAIN_OPERATORS", 2),
                         or(lookUp, "JITRACE_OPERATOR_NAME", "Platform operators"),
                         optional(lookUp, "JITRACE_CHAIN_ORIGIN").orElseGet(() -> origin(web, demo)),
-                        yes(lookUp, "JITRACE_CHAIN_CLOSED", false),
+                        yes(lookUp, "JITRACE_CHAIN_CLOSED", true),
                         optional(lookUp, "JITRACE_CHAIN_RULES")));
         DatabaseSettings databases = new DatabaseSettings(lookUp, root);
         return new LauncherSettings(
@@ -317,6 +317,21 @@ public record LauncherSettings(
                 plugins,
                 application,
                 BackupSchedule.read(lookUp, root, home));
+    }
+
+    /**
+     * The server speaks plain HTTP, so a public address with TLS has a proxy. Behind an unknown one all visitors would count as one, and any of them
+     * could use up the limits of all.
+     */
+    private static TrustedProxySettings proxies(UnaryOperator<String> lookUp, String bind) {
+        TrustedProxySettings named = TrustedProxySettings.read(lookUp.apply("JITRACE_PROXIES"));
+        String url = lookUp.apply("JITRACE_BASE_URL");
+        if (!named.networks().isEmpty() || !url.startsWith("https:")) {
+            return named;
+        } else if (Web.isLoopback(bind)) {
+            return new TrustedProxySettings(List.of("127.0.0.1", "::1"));
+        }
+        throw new StartFailedException("JITRACE_PROXIES must name the proxy that serves " + url + ", like 10.1.2.3");
     }
 
     /** Kubernetes sets the variable to a URL when a service is called jitrace. */

@@ -91,21 +91,6 @@ class LauncherSettingsTest {
     }
 
     @Test
-    void aPublicAddressWithTlsAndWithoutAProxyIsWorthAWarning() {
-        Map<String, String> tls = Map.of("JITRACE_BASE_URL", "https://trace.example.com");
-        assertThat(from(tls).web().warning())
-                .hasValueSatisfying(warning -> assertThat(warning).contains("Set it to the address of your proxy"));
-        Map<String, String> behind = new HashMap<>(tls);
-        behind.put("JITRACE_PROXIES", "127.0.0.1");
-        assertThat(from(behind).web().warning()).isEmpty();
-        assertThat(from(Map.of()).web().warning()).isEmpty();
-        assertThat(from(Map.of("JITRACE_BASE_URL", "http://trace.example.com"))
-                        .web()
-                        .warning())
-                .isEmpty();
-    }
-
-    @Test
     void noSecretIsPrinted() {
         LauncherSettings settings = from(EXTERNAL);
         assertThat(String.join("\n", settings.lines()) + settings)
@@ -137,7 +122,7 @@ class LauncherSettingsTest {
         LauncherSettings.Governance usual = from(Map.of()).application().governance();
         assertThat(usual)
                 .isEqualTo(new LauncherSettings.Governance(
-                        2, "Platform operators", usual.origin(), false, Optional.empty()));
+                        2, "Platform operators", usual.origin(), true, Optional.empty()));
         assertThat(from(Map.of(
                                 "JITRACE_CHAIN_OPERATORS",
                                 "5",
@@ -148,7 +133,20 @@ class LauncherSettingsTest {
                         .application()
                         .governance())
                 .isEqualTo(new LauncherSettings.Governance(
-                        5, "Registry", "registry.example/chain", false, Optional.empty()));
+                        5, "Registry", "registry.example/chain", true, Optional.empty()));
+    }
+
+    @Test
+    void aPublicAddressWithTlsTrustsTheProxyOnThisMachineAndNeedsAnyOtherNamed() {
+        Map<String, String> tls = new HashMap<>(Map.of("JITRACE_BASE_URL", "https://trace.example.com"));
+        assertThat(from(Map.of()).web().proxies().networks()).isEmpty();
+        assertThat(from(tls).web().proxies().networks()).containsExactly("127.0.0.1", "::1");
+
+        tls.put("JITRACE_BIND", "0.0.0.0");
+        assertThatThrownBy(() -> from(tls)).hasMessageContaining("JITRACE_PROXIES must name the proxy");
+
+        tls.put("JITRACE_PROXIES", "10.1.2.3");
+        assertThat(from(tls).web().proxies().networks()).containsExactly("10.1.2.3");
     }
 
     @Test

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param home data folder
  * @param baseUrl public address, without a trailing slash
+ * @param movedFrom the earlier public address, with which the operator confirms a change
  * @param kekFile file of the key-encryption key
  * @param demo whether demo data are created
  * @param demoParts whether they include suppliers and parts
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 record ApplicationSettings(
         Path home,
         String baseUrl,
+        Optional<String> movedFrom,
         DatabaseServers databaseServers,
         Path kekFile,
         boolean demo,
@@ -64,6 +66,7 @@ record ApplicationSettings(
         return new ApplicationSettings(
                 home,
                 source.find("JITRACE_BASE_URL").orElse("http://127.0.0.1:" + port),
+                source.find("JITRACE_MOVED_FROM"),
                 databaseServers(source),
                 source.find("JITRACE_KEK_FILE").map(Path::of).orElse(home.resolve("keys/kek")),
                 source.find("JITRACE_DEMO").map(Boolean::parseBoolean).orElse(false),

@@ -16,22 +16,20 @@ import com.jitrace.app.organisation.mail.MailTransport;
 import com.jitrace.app.organisation.signon.AllowedIdentityProviders;
 import com.jitrace.app.organisation.tenancy.DatabaseDeadline;
 import com.jitrace.app.organisation.tenancy.DatabaseServers;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.outbound.OutboundGuard;
 import com.jitrace.app.outbound.OutboundPolicy;
 import com.jitrace.app.restore.BackupState;
 import com.jitrace.app.start.demo.DemoFileLocation;
+import com.jitrace.app.sync.chainstatus.ChainRulesService;
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
-import com.jitrace.app.sync.chainstatus.InitialChainRulesRepository;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.wiring.KeySeedFile;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
-import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -54,9 +52,6 @@ public class InfrastructureProducers {
 
     @Resource
     private ManagedExecutorService threads;
-
-    @Inject
-    private InitialChainRulesRepository initialChainRulesRepository;
 
     @SuppressWarnings("NullAway.Init")
     InfrastructureProducers() {
@@ -225,12 +220,9 @@ public class InfrastructureProducers {
 
     @Produces
     @Singleton
-    ChainRulesVersion chainRules(Databases databases, ChainGateway chain) {
-        return settings.rules()
-                .orElseGet(() -> settings.demo()
-                        ? ChainRulesVersion.NEWEST
-                        : databases.inControlTransaction(
-                                () -> initialChainRulesRepository.stored(chain.rulesOfPeers())));
+    ChainRulesVersion chainRules(ChainRulesService chainRulesService, ChainGateway chain) {
+        return chainRulesService.atStart(
+                settings.rules(), settings.demo() || chain.rulesOfPeers().isEmpty());
     }
 
     @Produces

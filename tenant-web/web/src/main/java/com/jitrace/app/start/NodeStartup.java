@@ -1,5 +1,6 @@
 package com.jitrace.app.start;
 
+import com.jitrace.app.organisation.tenancy.PublicAddressGuard;
 import com.jitrace.app.text.Languages;
 import com.jitrace.app.web.monitoring.MonitoringServer;
 import com.jitrace.chain.gateway.ChainGateway;
@@ -8,6 +9,7 @@ import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -21,6 +23,7 @@ class NodeStartup {
     private final MonitoringServer monitoringServer;
     private final DatabaseStartup databaseStartup;
     private final RestoreAndKeyChangeFinisher restoreAndKeyChangeFinisher;
+    private final PublicAddressGuard publicAddressGuard;
 
     @Inject
     NodeStartup(
@@ -28,12 +31,14 @@ class NodeStartup {
             ChainGateway chain,
             MonitoringServer monitoringServer,
             DatabaseStartup databaseStartup,
-            RestoreAndKeyChangeFinisher restoreAndKeyChangeFinisher) {
+            RestoreAndKeyChangeFinisher restoreAndKeyChangeFinisher,
+            PublicAddressGuard publicAddressGuard) {
         this.settings = settings;
         this.chain = chain;
         this.monitoringServer = monitoringServer;
         this.databaseStartup = databaseStartup;
         this.restoreAndKeyChangeFinisher = restoreAndKeyChangeFinisher;
+        this.publicAddressGuard = publicAddressGuard;
     }
 
     void prepare() {
@@ -45,6 +50,8 @@ class NodeStartup {
         LOG.log(Level.INFO, "the chain is at height {0}", chain.head().height());
         settings.monitoring().ifPresent(this::openMonitoring);
         databaseStartup.prepare();
+        publicAddressGuard.check(
+                settings.loopback() ? Optional.empty() : Optional.of(settings.baseUrl()), settings.movedFrom());
         restoreAndKeyChangeFinisher.finish();
     }
 

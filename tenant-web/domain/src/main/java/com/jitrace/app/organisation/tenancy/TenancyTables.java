@@ -18,6 +18,7 @@ class TenancyTables implements TableOwner {
                 DatabaseTable.ofControlDatabase("organisation_schema"),
                 DatabaseTable.ofControlDatabase("party"),
                 DatabaseTable.ofControlDatabase("placement"),
+                DatabaseTable.ofControlDatabase("public_address"),
                 DatabaseTable.ofOrganisation("table_version"));
     }
 }

@@ -50,7 +50,11 @@ public class DemoServlet extends HttpServlet {
         Language language = Language.choose(
                 Optional.ofNullable(request.getParameter("lang")),
                 Optional.ofNullable(request.getHeader("Accept-Language")));
+        String address = request.getScheme() + "://" + request.getHeader("Host");
         templates.answer(
-                "tour.jte", Map.of("text", Texts.in(language), "tour", new DemoTour(place)), request, response);
+                "tour.jte",
+                Map.of("text", Texts.in(language), "tour", new DemoTour(place, address)),
+                request,
+                response);
     }
 }

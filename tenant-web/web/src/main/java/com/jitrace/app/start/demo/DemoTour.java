@@ -25,8 +25,11 @@ public final class DemoTour {
 
     private final DemoFile demo;
     private final DemoFileLocation place;
+    private final String address;
 
-    DemoTour(DemoFileLocation place) {
+    /** @param address of this installation, without a slash at the end */
+    DemoTour(DemoFileLocation place, String address) {
+        this.address = address;
         this.demo = new DemoFile(place.file(), "");
         this.place = place;
     }
@@ -81,6 +84,14 @@ public final class DemoTour {
         return demo.signIns.stream()
                 .flatMap(one -> door(one.role(), "home").stream())
                 .toList();
+    }
+
+    /** The shell commands that admit an auditor for a day, and replay the chain with its token. */
+    public String auditCommands() {
+        String home = String.valueOf(place.file().toAbsolutePath().getParent()).replace("'", "'\\''");
+        return """
+                TOKEN=$(java -jar chain.jar auditors '%s' admit visitor 1)
+                JITRACE_CHAIN_TOKENS=%s=$TOKEN java -jar chain.jar verify %2$s""".formatted(home, address);
     }
 
     private Optional<DemoFile.Item> item(String state) {

@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.session.UserSessionStore;
+import com.jitrace.app.organisation.tenancy.StartRefusedException;
 import com.jitrace.app.web.security.address.ClientAddress;
 import com.jitrace.app.web.security.address.GeolocationSources;
 import com.jitrace.app.web.security.address.TrustedProxies;
@@ -32,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.logging.Logger;
 import java.util.random.RandomGenerator;
 
 /**
@@ -61,7 +61,6 @@ public class SecurityFilter implements Filter {
     /** Request attribute: see {@link RequestOrigin#keyLine}. */
     public static final String KEY_LINE = "jitrace.key-line";
 
-    private static final Logger LOG = Logger.getLogger(SecurityFilter.class.getName());
     private static final int NONCE_BYTES = 18;
     private final LargeBodySlots largeBodies =
             new LargeBodySlots(Runtime.getRuntime().maxMemory());
@@ -106,8 +105,7 @@ public class SecurityFilter implements Filter {
         WebSettings settings() {
             WebSettings settings = WebSettings.fromEnvironment();
             if (settings.lacksProxies()) {
-                LOG.warning("JITRACE_PROXIES names no proxy: all visitors behind one count as one visitor, and their"
-                        + " limits are shared");
+                throw new StartRefusedException("JITRACE_PROXIES must name the proxy that serves the public address");
             }
             return settings;
         }

@@ -88,7 +88,7 @@ class DemoDistilleryIT {
                 .map(alert -> alert.getString("strength") + " " + alert.getString("what"))
                 .containsExactly("STRONG 汕头示例商贸的40件商品在广东省深圳市被扫码。");
         assertThat(new DemoFile(file, "test").items).as("the wine brand's list").isEmpty();
-        assertThat(new DemoTour(new DemoFileLocation(file, true, true, false)).stories())
+        assertThat(new DemoTour(new DemoFileLocation(file, true, true, false), "http://127.0.0.1:8080").stories())
                 .map(story -> story.id() + " " + story.page().replaceFirst(".*[?]", "") + " "
                         + story.door().orElseThrow().user())
                 .containsExactly("cities near=CN-4403 baijiu-admin@demo", "gifts near=CN-BJ baijiu-admin@demo");
