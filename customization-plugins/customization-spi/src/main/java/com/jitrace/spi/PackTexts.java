@@ -24,14 +24,12 @@ public final class PackTexts {
     private static final int GROUPED_FROM = 10_000;
 
     private final String name;
-    private final List<ProductAttribute> attributes;
     private final Locale language;
     private final Map<String, String> own;
     private final ResourceBundle platform;
 
-    private PackTexts(String name, List<ProductAttribute> attributes, Locale language, Map<String, String> own) {
+    private PackTexts(String name, Locale language, Map<String, String> own) {
         this.name = name;
-        this.attributes = List.copyOf(attributes);
         this.language = language;
         this.own = own;
         this.platform = PLATFORM.in(
@@ -53,7 +51,7 @@ public final class PackTexts {
             }
             own.putAll(asMap(messages.in(writtenIn(pack, language), loader)));
         });
-        return new PackTexts(pack.name(), pack.attributes(), language, Collections.unmodifiableMap(own));
+        return new PackTexts(pack.name(), language, Collections.unmodifiableMap(own));
     }
 
     /** The language that its readers get: for one of the console's that the pack lacks, the first that it has. */
