@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Binds a JSON body to the record or map that a resource takes: {@link JsonInput} checks its limits and {@link RequestBodyValidator} its form, JSON-B binds
  * it, Bean Validation checks its constraints. A fault is answered with 400 and the field's name.
- * Unknown fields are not refused, so that clients which send them go on working.
  */
 @Provider
 public class RequestBodyBinder implements ReaderInterceptor {
@@ -70,11 +69,19 @@ public class RequestBodyBinder implements ReaderInterceptor {
                 : Set.of();
         form.refuseFaults(unused);
         refuseViolations(body);
-        fields.accept(new SentRequestFields(
-                json.keySet().stream()
-                        .filter(field -> !form.takes(field) || (unused.contains(field) && !json.isNull(field)))
-                        .toList(),
-                byNull.getOrDefault(true, Set.of())));
+        List<String> ignored = json.keySet().stream()
+                .filter(field -> unused.contains(field) && !json.isNull(field))
+                .toList();
+        ignored.stream()
+                .filter(RequestWithAlternatives.NAMING_GOODS::contains)
+                .findFirst()
+                .ifPresent(field -> {
+                    throw RequestValidation.refuse(
+                            "FIELD_UNUSED",
+                            "The field \"" + field
+                                    + "\" does not apply beside the other fields. Name the goods in one way.");
+                });
+        fields.accept(new SentRequestFields(ignored, byNull.getOrDefault(true, Set.of())));
         return body;
     }
 

@@ -12,18 +12,19 @@ import jakarta.ws.rs.WebApplicationException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.math.BigInteger;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Compares a JSON object with the record that it shall be bound to, because JSON-B alone would turn 1.9 into 1 and could not name a wrong field.
- * A component is required unless it is an {@link Optional}; {@code null} counts as left out; whole numbers are not negative.
+ * A component is required unless it is an {@link Optional}; {@code null} counts as left out; whole numbers are not negative. An unknown
+ * field is refused, because its sender may have meant it to narrow the request.
  */
 final class RequestBodyValidator {
     /** Cached, because reflection on a record costs more than the check. */
@@ -42,28 +43,37 @@ final class RequestBodyValidator {
 
     private final JsonObjectBuilder fitting = JsonFactory.object();
     private final Map<String, WebApplicationException> faults = new LinkedHashMap<>();
-    private final Set<String> taken = new HashSet<>();
 
     /** @param path the way to this object for messages, like {@code "vendors[2]."} */
     RequestBodyValidator(JsonObject json, Class<?> type, String path) {
-        for (Field field : FIELDS.computeIfAbsent(type, Field::of)) {
+        List<Field> fields = FIELDS.computeIfAbsent(type, Field::of);
+        if (!type.isAnnotationPresent(OpenToUnknownFields.class)) {
+            refuseUnknown(json, fields, path);
+        }
+        for (Field field : fields) {
             String name = field.name();
             JsonValue value = json.getOrDefault(name, JsonValue.NULL);
             if (!field.optional()) {
                 fitting.add(name, checked(value, field.type(), path + name));
-                taken.add(name);
             } else {
                 addOptional(name, value, argument(field.type(), 0), path);
             }
         }
     }
 
+    private static void refuseUnknown(JsonObject json, List<Field> fields, String path) {
+        json.forEach((name, value) -> {
+            if (!isNull(value)
+                    && fields.stream().noneMatch(field -> field.name().equals(name))) {
+                throw RequestValidation.refuse(
+                        "FIELD_UNKNOWN",
+                        "The field \"" + path + name + "\" is unknown. Known are "
+                                + fields.stream().map(Field::name).collect(Collectors.joining(", ")) + ".");
+            }
+        });
+    }
+
     private void addOptional(String name, JsonValue value, Type type, String path) {
-        // the releases read a switch that is neither true nor false as left out
-        if (type == Boolean.class && !isBoolean(value) && !isNull(value)) {
-            return;
-        }
-        taken.add(name);
         try {
             if (!isNull(value)) {
                 fitting.add(name, checked(value, type, path + name));
@@ -78,11 +88,6 @@ final class RequestBodyValidator {
         return fitting.build();
     }
 
-    /** Whether the record has a use for this field. */
-    boolean takes(String field) {
-        return taken.contains(field);
-    }
-
     /** Refuses the first optional field of a wrong form, unless it is among those that the request does not use. */
     void refuseFaults(Set<String> unused) {
         faults.forEach((field, fault) -> {
@@ -92,7 +97,7 @@ final class RequestBodyValidator {
         });
     }
 
-    /** Returns the value without unknown fields, or throws the answer 400 that names the field. */
+    /** Returns the value without null fields, or throws the answer 400 that names the field. */
     static JsonValue checked(JsonValue value, Type type, String field) {
         Class<?> raw = (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
         if (raw == String.class || raw.isEnum()) {

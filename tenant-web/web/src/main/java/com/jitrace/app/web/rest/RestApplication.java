@@ -19,7 +19,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
                         version = "1",
                         description =
                                 "Items are counted from 0, and times are milliseconds since 1970. A write that goes to the chain answers 202 with its"
-                                        + " submissions: wait until they are FINAL before the next step. Ignore fields and values that you do not know."
+                                        + " submissions: wait until they are FINAL before the next step. Ignore fields and values of answers that you do not know."
                                         + " The [manual](/manual/docs/integrate/rest-api.md) has a worked example, and explains keys, errors and retries."),
         tags = {
             @Tag(name = "Movements", description = """

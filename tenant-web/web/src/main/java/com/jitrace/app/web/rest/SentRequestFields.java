@@ -7,7 +7,7 @@ import java.util.Set;
 /**
  * What binding a body to its record does not show.
  *
- * @param ignored the fields that are unknown or not used, in the order of the request
+ * @param ignored the fields that are not used, in the order of the request
  * @param nulls the fields that were sent with the JSON value null
  */
 public record SentRequestFields(List<String> ignored, Set<String> nulls) {

@@ -69,11 +69,10 @@ class OrdinaryRequestsIT {
                     template("catalogue-" + language) + ",wine.kind,wine.alcohol,wine.volume",
                     gtin.replaceFirst("(.)(.{6})", "$1 $2 ") + "," + language + ",Dry,White,\"12,50 %\",750 ml"));
         }
-        assertThat(CLIENT.record(
-                                "products",
-                                Body.of("gtin", gtin).and("name", "Bacchus").and("descripton", ""))
-                        .get("ignored"))
-                .hasToString("[\"descripton\"]");
+        Body renamed = Body.of("gtin", gtin).and("name", "Bacchus");
+        assertThat(CLIENT.post("products", renamed.and("descripton", "")).problem(400))
+                .isEqualTo("FIELD_UNKNOWN");
+        CLIENT.record("products", renamed);
         assertThat(CLIENT.list("products"))
                 .filteredOn(row -> row.getString("gtin").endsWith(gtin))
                 .singleElement()
@@ -87,15 +86,15 @@ class OrdinaryRequestsIT {
     @Test
     void aSaleKeepsItsTimeAndNothingIsIgnoredInSilence() {
         Instant at = APPLICATION.clock().instant().minus(Duration.ofDays(2));
-        Body sale = Body.codes(WINE.code(2))
-                .in("Hessen")
-                .and("city", "Kassel")
-                .and("at", at.toString())
-                .and("till", 3);
+        Body sale = Body.codes(WINE.code(2)).in("Hessen").and("city", "Kassel").and("at", at.toString());
 
         assertThat(CLIENT.post("sales", sale.in("DE-XX")).problem(400)).isEqualTo("PLACE");
         assertThat(CLIENT.post("sales", sale.and("at", "2020-01-01")).faults()).containsExactly("capture.time-window");
-        assertThat(CLIENT.record("sales", sale).get("ignored")).hasToString("[\"till\"]");
+        assertThat(CLIENT.post("sales", sale.and("dryRun", true)).problem(400)).isEqualTo("FIELD_UNKNOWN");
+        assertThat(CLIENT.post("sales?dryRun=true", sale).problem(400)).isEqualTo("FIELD_UNKNOWN");
+        assertThat(CLIENT.post("sales", sale.and("batch", WINE.ref())).problem(400))
+                .isEqualTo("FIELD_UNUSED");
+        CLIENT.record("sales", sale);
         assertThat(WINE.verdict(2).toString())
                 .contains(
                         "DE-HE",

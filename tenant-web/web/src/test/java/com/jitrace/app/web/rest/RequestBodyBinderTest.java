@@ -80,16 +80,18 @@ class RequestBodyBinderTest {
     }
 
     @Test
-    void unknownAndUnusedFieldsAreIgnoredWhateverTheirForm() {
-        Order order = bind("{\"title\":\"a\",\"new\":1,\"lines\":[],\"one\":\"\",\"urgent\":\"false\"}");
+    void anUnusedFieldThatNamesNoGoodsIsIgnoredWhateverItsForm() {
+        bind("{\"title\":\"a\",\"new\":null,\"lines\":[],\"one\":\"\"}");
 
-        assertThat(order.urgent()).isEmpty();
-        assertThat(sent.getFirst().ignored()).containsExactly("new", "one", "urgent");
+        assertThat(sent.getFirst().ignored()).containsExactly("one");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             {}                                               | FIELD_MISSING | title   | is missing
+            {'title':'a','dryRun':true}                      | FIELD_UNKNOWN | dryRun  | is unknown. Known are title, lines
+            {'title':'a','one':{'name':'b','count':1,'x':2}} | FIELD_UNKNOWN | one.x   | is unknown
+            {'title':'a','urgent':'false'}                   | FIELD_FORM    | urgent  | must be true or false
             {'title':1}                                      | FIELD_FORM    | title   | must be text
             {'title':'a','id':1.9}                           | FIELD_FORM    | id      | must be a whole number from 0
             {'title':'a','id':-1}                            | FIELD_FORM    | id      | must be a whole number from 0

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.rest.route;
 
 import com.jitrace.app.exchange.route.run.IncomingHookService;
+import com.jitrace.app.web.rest.OpenToUnknownFields;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestExceptionMapper;
@@ -24,6 +25,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @Path("hooks")
 @Produces("application/json")
 @RequestScoped
+@OpenToUnknownFields
 public class IncomingHooksResource {
     private static final int RETRY_AFTER_SECONDS = 60;
 

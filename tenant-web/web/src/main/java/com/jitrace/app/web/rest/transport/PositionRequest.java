@@ -1,6 +1,7 @@
 package com.jitrace.app.web.rest.transport;
 
 import com.jitrace.app.goods.transport.ReportedPosition;
+import com.jitrace.app.web.rest.OpenToUnknownFields;
 import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonString;
@@ -10,8 +11,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** Its fields take any JSON value, because a point of the wrong form must not fail the others of its request. */
+/** Its fields take any JSON value, because a point of the wrong form must not fail the others of its request. Trackers add their own. */
 @Schema(description = "A position in degrees")
+@OpenToUnknownFields
 public record PositionRequest(
         @Schema(implementation = Double.class) Optional<JsonValue> latitude,
         @Schema(implementation = Double.class) Optional<JsonValue> longitude,
