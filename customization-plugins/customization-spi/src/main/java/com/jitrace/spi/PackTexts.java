@@ -70,7 +70,7 @@ public final class PackTexts {
 
     /** Texts that come from no bundle. */
     public static PackTexts of(String name, Map<String, String> texts, Locale language) {
-        return new PackTexts(name, List.of(), language, Map.copyOf(texts));
+        return new PackTexts(name, language, Map.copyOf(texts));
     }
 
     public Locale language() {
