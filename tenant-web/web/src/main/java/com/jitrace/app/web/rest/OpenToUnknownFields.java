@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Marks a record, or a resource with its query, whose format belongs to somebody else. What JiTrace does not know of it is not refused. */
+/** Marks a record, or a resource or operation with its query, whose format belongs to somebody else. What JiTrace does not know of it is not refused. */
 @Retention(RetentionPolicy.RUNTIME)
-@Target(ElementType.TYPE)
+@Target({ElementType.TYPE, ElementType.METHOD})
 public @interface OpenToUnknownFields {}

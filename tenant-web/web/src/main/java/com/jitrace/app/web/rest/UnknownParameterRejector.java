@@ -34,6 +34,7 @@ public class UnknownParameterRejector implements ContainerRequestFilter {
         for (String name : request.getUriInfo().getQueryParameters().keySet()) {
             SortedSet<String> offered = OFFERED.computeIfAbsent(operation, UnknownParameterRejector::offeredBy);
             if (!offered.contains(name)
+                    && !operation.isAnnotationPresent(OpenToUnknownFields.class)
                     && !operation.getDeclaringClass().isAnnotationPresent(OpenToUnknownFields.class)) {
                 throw RequestValidation.refuse(
                         request.getMethod().equals("GET") ? "FILTER" : "FIELD_UNKNOWN",

@@ -19,6 +19,7 @@ import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Languages;
 import com.jitrace.app.web.publicpage.PassportLinks;
+import com.jitrace.app.web.rest.OpenToUnknownFields;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RequestWithAlternatives;
 import com.jitrace.app.web.security.address.ClientAddress;
@@ -90,7 +91,9 @@ public class ItemVerdictsResource {
     @Inject
     private HttpServletRequest http;
 
+    /** A label's address is forwarded here with its whole query, such as {@code format=json} or GS1's attributes. */
     @GET
+    @OpenToUnknownFields
     @Operation(operationId = "getVerdict", summary = "Get the verdict on a code, with its proof", description = """
             `region`, `division` (such as `CN-4405`) or `near` says where the consumer is. An unknown division is \
             refused with the code `DIVISION`. `product` has the current data, and `productAsReleased` those of the \
