@@ -47,7 +47,6 @@ export function createWording(words, codeOf) {
   }
 
   function sentences(result) {
-    if (result.awaitsRecord) return [words['awaits-record']];
     return [
       ...(result.say ? [result.say] : []),
       ...(result.unit ? unitSentences(result) : (result.reasons || []).map(reasonCode).map(reasonText)),

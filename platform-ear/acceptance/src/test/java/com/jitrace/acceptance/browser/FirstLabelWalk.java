@@ -110,7 +110,7 @@ record FirstLabelWalk(PublicSite site, Browser browser) {
         String batch = lea.page().getByTestId("label-link").getAttribute("href").replaceFirst(".*/(.{5})[^/]*", "$1");
         DeskSteps.go(lea, "print?batch=" + batch).click("order-print").isTold("waits for approval");
         assertThat(lea.page().getByTestId("approve-alone")).isVisible();
-        DeskSteps.go(lea, "approvals").inEachLook("first-tasks");
+        DeskSteps.go(lea, "tasks").inEachLook("first-tasks");
         assertThat(lea.page().locator("main")).containsText("approve yourself: 976");
         tabTo(lea.page(), "approve-alone").press("Enter");
         lea.isTold("Approved");

@@ -68,7 +68,7 @@ final class PrintingWalk {
                 .click("show")
                 .click("order-print")
                 .isTold("waits for approval");
-        assertThat(office.brandAt("approvals").page().locator("main"))
+        assertThat(office.brandAt("tasks").page().locator("main"))
                 .containsText(printerName + " the labels of batch " + batch + " (24, PDF) with the hidden codes");
         office.approve();
     }

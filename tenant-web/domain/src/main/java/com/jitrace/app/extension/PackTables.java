@@ -15,7 +15,6 @@ class PackTables implements TableOwner {
     @Override
     public List<DatabaseTable> tables() {
         return List.of(
-                DatabaseTable.ofOrganisation("brand_field").exported().versioned(),
                 DatabaseTable.ofOrganisation("pack_choice").exported().versioned(),
                 DatabaseTable.ofOrganisation("pack_cursor"),
                 DatabaseTable.ofControlDatabase("pack_label"));

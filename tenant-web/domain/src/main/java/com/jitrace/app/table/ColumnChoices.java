@@ -7,8 +7,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,9 +18,6 @@ import java.util.stream.Stream;
  */
 public record ColumnChoices(Map<String, Integer> columns, Set<Integer> leftOut, Map<Integer, Answer> answers) {
     public static final ColumnChoices NONE = new ColumnChoices(Map.of(), Set.of());
-
-    /** An answer is stored like a field that the file does not have, which the previous release passes over. */
-    private static final Pattern STORED_ANSWER = Pattern.compile("!([A-Z_]+)!([0-9]+)=-1");
 
     public enum Answer {
         /** Its identifiers are meant as they are written. */
@@ -90,14 +85,14 @@ public record ColumnChoices(Map<String, Integer> columns, Set<Integer> leftOut, 
                                 column -> has(column, Answer.SKIP_ROWS) ? Answer.SKIP_ROWS : Answer.LEFT_OUT_BEFORE)));
     }
 
-    /** Like {@code code=0;lot=2;=3}, where the last column is left out. */
+    /** Like {@code code=0;lot=2;=3;ACCEPT:2}, where column 3 is left out, and column 2 has an answer. */
     public String text() {
         return Stream.of(
                         columns.entrySet().stream()
                                 .map(one ->
                                         URLEncoder.encode(one.getKey(), StandardCharsets.UTF_8) + "=" + one.getValue()),
                         leftOut.stream().map(column -> "=" + column),
-                        answers.entrySet().stream().map(one -> "!" + one.getValue() + "!" + one.getKey() + "=-1"))
+                        answers.entrySet().stream().map(one -> one.getValue() + ":" + one.getKey()))
                 .flatMap(some -> some)
                 .collect(Collectors.joining(";"));
     }
@@ -107,10 +102,9 @@ public record ColumnChoices(Map<String, Integer> columns, Set<Integer> leftOut, 
         Set<Integer> leftOut = new HashSet<>();
         Map<Integer, Answer> answers = new HashMap<>();
         for (String choice : text.split(";", -1)) {
-            String[] parts = choice.split("=", -1);
-            Matcher answer = STORED_ANSWER.matcher(choice);
-            if (answer.matches()) {
-                answers.put(Integer.valueOf(answer.group(2)), Answer.valueOf(answer.group(1)));
+            String[] parts = choice.split("[=:]", -1);
+            if (choice.contains(":")) {
+                answers.put(Integer.valueOf(parts[1]), Answer.valueOf(parts[0]));
             } else if (choice.startsWith("=")) {
                 leftOut.add(Integer.valueOf(parts[1]));
             } else if (!choice.isEmpty()) {

@@ -34,6 +34,11 @@ public record FieldFault(int line, String field, LocalisableMessage why, String 
         return new FieldFault(0, field, LocalisableMessage.of(key, arguments));
     }
 
+    /** For a row that has more or fewer cells than the header. */
+    public static FieldFault ofCellCount(int line) {
+        return of("", "list.cells").inLine(line);
+    }
+
     /** For a fault that a pack or a rule puts into words itself. */
     public static FieldFault worded(String field, String code, Function<Texts, String> words) {
         return new FieldFault(

@@ -55,12 +55,11 @@ class BetweenOrganisationsIT {
         }
         MovementImportService movementImportService = APPLICATION.the(MovementImportService.class);
         byte[] file = ("code,region,to\n" + WINE.code(0) + ",DE-HH," + unseen + "\n").getBytes(StandardCharsets.UTF_8);
-        assertThat(WINE.asShop(() -> movementImportService.commit(
-                        ((ImportResult.Preview) movementImportService.read("ship", file, ZoneOffset.UTC))
-                                .file()
-                                .id(),
-                        false)))
-                .isEqualTo(new ImportResult.Refused(FieldFault.of("", CODE)));
+        ImportResult.Preview preview =
+                (ImportResult.Preview) WINE.asShop(() -> movementImportService.read("ship", file, ZoneOffset.UTC));
+        assertThat(preview.check().faults()).extracting(FieldFault::code).containsExactly("NOT_FOR_SHIPPING");
+        assertThat(WINE.asShop(() -> movementImportService.commit(preview.file().id(), false)))
+                .isEqualTo(new ImportResult.Refused(FieldFault.of("", "movements.faults")));
         TestChannel.certified(ship(WINE.brand().party(WINE.brand())));
     }
 

@@ -106,15 +106,6 @@ public record AlertFinding(
         return partner + " to " + destination;
     }
 
-    /** The subject of an item that strangers check after it was opened. */
-    public static String subjectOfOpened(String ref, int index) {
-        return ref + "/" + index + " opened";
-    }
-
-    boolean isOfOpenedItem() {
-        return kind == AlertKind.CHECKS_AFTER_SALE && subject.equals(subjectOfOpened(goods.ref(), goods.index()));
-    }
-
     /** The city or region, if that is its subject. */
     public Optional<String> destination() {
         String start = subjectOfRoute(partner, "");

@@ -6,6 +6,8 @@ public enum AlertKind {
     COPY(false),
     /** The same for a sold item: a copy, or a refilled package. */
     CHECKS_AFTER_SALE(false),
+    /** A stranger checks an item after it was opened, so its package may have been refilled. */
+    REFILL(false),
     /** The taps of an item's NFC tag suggest a copy. */
     TAG(false),
     /** A receiving gate saw the code of a part that is in stock or built in. */
@@ -64,7 +66,7 @@ public enum AlertKind {
     /** The items that are probably at stake, as an SQL expression over the alert {@code a}. */
     String likelyHarm() {
         return switch (this) {
-            case COPY, CHECKS_AFTER_SALE, TAG, PART_TWICE, CONSUMER_REPORT -> "a.times * " + ITEMS_PER_CHECK;
+            case COPY, CHECKS_AFTER_SALE, REFILL, TAG, PART_TWICE, CONSUMER_REPORT -> "a.times * " + ITEMS_PER_CHECK;
             case DIVERSION,
                     SALES_ABROAD,
                     MISSING_GOODS_CHECKED,

@@ -185,6 +185,8 @@ public class AlertRepository {
 
     private static Alert alert(ResultSet row) throws SQLException {
         String withheld = row.getString("withheld_partner");
+        // the areas are stored only where they say more than the regions
+        String places = row.getString("areas").isEmpty() ? row.getString("places") : row.getString("areas");
         AlertFinding finding = new AlertFinding(
                 AlertKind.valueOf(row.getString("kind")),
                 row.getString("subject"),
@@ -195,7 +197,7 @@ public class AlertRepository {
                         row.getString("lot"),
                         row.getString("ref"),
                         row.getInt("item_index")),
-                extent(row),
+                new AlertFinding.Extent(row.getInt("items"), row.getInt("times"), words(places)),
                 words(row.getString("reasons")).stream()
                         .map(reason -> reason.split("=", 2))
                         .map(pair ->
@@ -212,14 +214,6 @@ public class AlertRepository {
                 row.getLong("changed_at"),
                 row.getString("assignee"),
                 row.getString("decision"));
-    }
-
-    /** The previous release changes the places and leaves the areas, which are then out of date. */
-    private static AlertFinding.Extent extent(ResultSet row) throws SQLException {
-        List<String> regions = words(row.getString("places"));
-        AlertFinding.Extent exact =
-                new AlertFinding.Extent(row.getInt("items"), row.getInt("times"), words(row.getString("areas")));
-        return exact.regions().equals(regions) ? exact : new AlertFinding.Extent(exact.items(), exact.times(), regions);
     }
 
     private static List<String> words(String text) {
@@ -256,7 +250,7 @@ public class AlertRepository {
                         "SELECT id FROM alert WHERE closed_as = 0 AND strength = ? AND changed_at < ? AND kind IN (?) AND assignee = '' LIMIT ?",
                         AlertStrength.WEAK.rank(),
                         now - fadedAfter.toMillis(),
-                        List.of(AlertKind.COPY.name(), AlertKind.CHECKS_AFTER_SALE.name()),
+                        List.of(AlertKind.COPY.name(), AlertKind.CHECKS_AFTER_SALE.name(), AlertKind.REFILL.name()),
                         rowsMax)
                 .list(session, row -> row.getLong("id"));
     }
@@ -266,7 +260,11 @@ public class AlertRepository {
                         "SELECT id FROM alert WHERE ref = ? AND item_index = ? AND closed_as = 0 AND kind IN (?) FOR UPDATE",
                         ref,
                         index,
-                        List.of(AlertKind.COPY.name(), AlertKind.CHECKS_AFTER_SALE.name(), AlertKind.TAG.name()))
+                        List.of(
+                                AlertKind.COPY.name(),
+                                AlertKind.CHECKS_AFTER_SALE.name(),
+                                AlertKind.REFILL.name(),
+                                AlertKind.TAG.name()))
                 .list(session, row -> row.getLong("id"));
     }
 

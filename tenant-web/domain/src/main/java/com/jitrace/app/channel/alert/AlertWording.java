@@ -98,7 +98,6 @@ public record AlertWording(Alert alert, Texts text) {
     }
 
     private String key(String part) {
-        return "alert."
-                + (alert.finding().isOfOpenedItem() ? "opened" : alert.finding().kind()) + "." + part;
+        return "alert." + alert.finding().kind() + "." + part;
     }
 }

@@ -8,8 +8,8 @@
  * <table>
  *   <tr><th>kind <th>subject <th>raised when <th>strong for
  *   <tr><td>{@code COPY} <td>an unsold item <td>its score reaches the threshold <td>amber or red
- *   <tr><td>{@code CHECKS_AFTER_SALE} <td>a sold item <td>its score reaches the threshold; or a stranger checks an
- *       opened item <td>amber or red
+ *   <tr><td>{@code CHECKS_AFTER_SALE} <td>a sold item <td>its score reaches the threshold <td>amber or red
+ *   <tr><td>{@code REFILL} <td>an opened item <td>a stranger checks it later <td>never
  *   <tr><td>{@code PART_TWICE} <td>a part <td>its code comes to a gate again <td>always
  *   <tr><td>{@code TAG} <td>an item <td>the taps of its NFC tag suggest a copy <td>a second chip
  *   <tr><td>{@code DIVERSION} <td>a partner and destination; a partner's lot, or its lots together <td>enough items

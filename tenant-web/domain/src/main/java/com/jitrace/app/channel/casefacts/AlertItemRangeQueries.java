@@ -42,6 +42,7 @@ class AlertItemRangeQueries {
                     PART_TWICE,
                     COPY,
                     CHECKS_AFTER_SALE,
+                    REFILL,
                     FAR_REGISTRATION,
                     FAR_CHECK_REGISTRATION,
                     UNRELEASED_REGISTRATION -> item;

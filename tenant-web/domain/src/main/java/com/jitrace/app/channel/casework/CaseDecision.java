@@ -38,6 +38,7 @@ public enum CaseDecision {
                                 AlertKind.COPY,
                                 AlertKind.TAG,
                                 AlertKind.CHECKS_AFTER_SALE,
+                                AlertKind.REFILL,
                                 AlertKind.FAR_REGISTRATION,
                                 AlertKind.FAR_CHECK_REGISTRATION,
                                 AlertKind.UNRELEASED_REGISTRATION)

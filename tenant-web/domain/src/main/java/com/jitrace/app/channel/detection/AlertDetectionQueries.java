@@ -83,7 +83,7 @@ class AlertDetectionQueries {
     List<Alert> openAlertsOfTesters() {
         return alertRepository.open(Sql.of(
                 "a.kind IN (?) AND ?",
-                List.of(AlertKind.COPY.name(), AlertKind.CHECKS_AFTER_SALE.name()),
+                List.of(AlertKind.COPY.name(), AlertKind.CHECKS_AFTER_SALE.name(), AlertKind.REFILL.name()),
                 GoodsMarkRepository.isTester("a")));
     }
 

@@ -23,10 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Alerts a brand when strangers check an item that was opened, because it may have been refilled. Release 0.4 cannot read a new kind of alert, so it is
- * a {@link AlertKind#CHECKS_AFTER_SALE} with a subject of its own.
- */
+/** Alerts a brand when strangers check an item that was opened, because it may have been refilled. */
 @ApplicationScoped
 class RefillAlertListener implements DomainEventListener {
 
@@ -67,11 +64,14 @@ class RefillAlertListener implements DomainEventListener {
             } else {
                 UnsealingWithdrawnEvent withdrawn = event.as(UnsealingWithdrawnEvent.class);
                 openedItemCheckRepository.delete(withdrawn.batch(), withdrawn.item());
-                alertRecorder.end(
-                        AlertKind.CHECKS_AFTER_SALE, AlertFinding.subjectOfOpened(withdrawn.batch(), withdrawn.item()));
+                alertRecorder.end(AlertKind.REFILL, subject(withdrawn.batch(), withdrawn.item()));
             }
             return Result.DONE;
         });
+    }
+
+    private static String subject(String ref, int index) {
+        return ref + "/" + index;
     }
 
     private void note(OpenedItemCheckedEvent check, long now) {
@@ -117,8 +117,8 @@ class RefillAlertListener implements DomainEventListener {
             reasons.add(new AlertFinding.Reason("opened-of-partner", ofPartner));
         }
         AlertFinding finding = new AlertFinding(
-                AlertKind.CHECKS_AFTER_SALE,
-                AlertFinding.subjectOfOpened(check.batch(), check.item()),
+                AlertKind.REFILL,
+                subject(check.batch(), check.item()),
                 elsewhere || ofPartner >= MEDIUM_FROM_ITEMS ? AlertStrength.MEDIUM : AlertStrength.WEAK,
                 check.partner(),
                 new AlertFinding.Goods(check.product(), check.lot(), check.batch(), check.item()),

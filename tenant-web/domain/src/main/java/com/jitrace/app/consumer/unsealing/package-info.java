@@ -18,7 +18,7 @@
  *       off stops the warnings, and keeps the records.
  * </ul>
  *
- * <p>A later stranger raises the alert <i>Checked after it was opened</i>, of the kind {@code CHECKS_AFTER_SALE}:
+ * <p>A later stranger raises the alert <i>Checked after it was opened</i>, of the kind {@code REFILL}:
  *
  * <table>
  *   <tr><th>the stranger has <th>alert

@@ -28,7 +28,6 @@ public class WebhookEntity {
     @Id
     private String id;
 
-    /** A chat is stored as a subscription, so that no events are collected for it. */
     @Enumerated(EnumType.STRING)
     private Webhook.Source source;
 
@@ -200,7 +199,7 @@ public class WebhookEntity {
         Optional<ChatSettings> chat = getChat();
         return new Webhook(
                 id,
-                chat.isPresent() ? Webhook.Source.NOTIFICATIONS : source,
+                source,
                 label,
                 url,
                 chat.isPresent() ? List.of() : types.lines().toList(),

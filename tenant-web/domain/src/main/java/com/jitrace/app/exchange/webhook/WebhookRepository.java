@@ -19,7 +19,7 @@ public interface WebhookRepository {
     List<WebhookEntity> all();
 
     /** Also those that are switched off. */
-    @HQL("from WebhookEntity where chatFormat <> '' order by id")
+    @HQL("from WebhookEntity where source = 'NOTIFICATIONS' order by id")
     List<WebhookEntity> chats();
 
     @HQL("from WebhookEntity where id = :id")
@@ -60,7 +60,7 @@ public interface WebhookRepository {
     }
 
     default long lockAndCount() {
-        return Sql.of("SELECT COUNT(*) FROM webhook WHERE source = 'EVENTS' OR chat_format <> '' FOR UPDATE")
+        return Sql.of("SELECT COUNT(*) FROM webhook WHERE source IN ('EVENTS', 'NOTIFICATIONS') FOR UPDATE")
                 .number(session());
     }
 

@@ -84,7 +84,7 @@ public class WebhookService {
         WebhookForm shown = form.asWebhook(access);
         return webhookUpdater
                 .<Outcome>add(admin, shown, grantor -> {
-                    WebhookEntity chat = webhookMessageQueue.insert(grantor, Webhook.Source.SUBSCRIPTION, shown, 0);
+                    WebhookEntity chat = webhookMessageQueue.insert(grantor, Webhook.Source.NOTIFICATIONS, shown, 0);
                     chatCredentialStore.store(chat, form.settings(), access);
                     return new Added(chat.getId(), "");
                 })

@@ -164,8 +164,7 @@ final class MovementImportCheck {
                 ? till.fault(row)
                         .or(() -> ofStatus(row, MovementColumns.CANCELLED, StatusColumnValue::ofFlag))
                         .or(() -> ofStatus(row, MovementColumns.STATUS, StatusColumnValue::of))
-                : Optional.of(MovementImportFaultCode.CELLS
-                        .in(row, "")
+                : Optional.of(FieldFault.ofCellCount(row.line())
                         .withValue(String.join(",", row.cells()))
                         .withSuggestion(header));
         fault.ifPresent(check::fault);

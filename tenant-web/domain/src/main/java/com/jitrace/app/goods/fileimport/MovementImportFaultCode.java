@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
 
 /** The codes of faults in the cells of a file of movements. */
 enum MovementImportFaultCode {
-    CELLS,
     CODE_MISSING,
     CODE_MISTYPED,
     CODE_UNKNOWN,

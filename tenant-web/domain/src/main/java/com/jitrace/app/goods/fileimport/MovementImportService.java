@@ -60,12 +60,7 @@ public class MovementImportService {
                     fileImportService.upload(MovementImporter.KIND, bytes, options, choices),
                     ImportFileCheck.Window.NONE);
         } catch (UnreadableTableException e) {
-            return new ImportResult.Refused(
-                    switch (e.fault().code()) {
-                        case "movements.no-act", "table.match-bad" -> e.fault();
-                        case "table.too-large" -> e.fault().withCode("movements.too-large");
-                        default -> e.fault().withCode("movements.no-file");
-                    });
+            return new ImportResult.Refused(e.fault());
         }
     }
 

@@ -12,7 +12,6 @@ import com.jitrace.app.goods.movement.ValidatedSteps;
 import com.jitrace.app.goods.movement.step.ImportableMovementKind;
 import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.movement.step.MovementStep;
-import com.jitrace.app.goods.recording.GateRequiredProducts;
 import com.jitrace.app.goods.selection.AccessCheckedCodeResolver;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Role;
@@ -124,16 +123,6 @@ public class MovementImporter implements Importer {
     @Override
     public Optional<String> recordedOnceAs(ImportOptions options) {
         return Optional.of(options.text(ACT));
-    }
-
-    /** Programs know these two refusals by the answer to the commit. */
-    @Override
-    public Optional<FieldFault> commonCause(List<FieldFault> faults) {
-        List<String> codes = faults.stream().map(FieldFault::code).distinct().toList();
-        return Stream.of(GateRequiredProducts.ONLY_AT_GATE, "partners.not-for-shipping", "partners.may-not-receive")
-                .filter(key -> codes.equals(List.of(MovementImportFaultCode.codeOf(key))))
-                .findFirst()
-                .map(key -> FieldFault.of("", key));
     }
 
     @Override

@@ -145,7 +145,6 @@ public record LabelDesign(
         return faults;
     }
 
-    /** Release 0.4 refuses symbols that it does not know, so it is told of a short link in place of the hidden one. */
     public String stored() {
         return CanonicalJson.EMPTY
                 .with("name", name)
@@ -153,8 +152,7 @@ public record LabelDesign(
                 .with("width", width)
                 .with("height", height)
                 .with("dpi", dpi)
-                .with("symbol", (isHidden() ? Symbology.QR_SHORT : symbol).name())
-                .withText("hiddenSymbol", Optional.of(symbol.name()).filter(any -> isHidden()))
+                .with("symbol", symbol.name())
                 .with("parts", parts.stream().map(LabelPart::name).sorted().toList())
                 .with("english", english)
                 .with("chinese", chinese)
@@ -170,7 +168,7 @@ public record LabelDesign(
                 (int) json.whole("width"),
                 (int) json.whole("height"),
                 (int) json.whole("dpi"),
-                Symbology.valueOf(json.optionalText("hiddenSymbol").orElse(json.text("symbol"))),
+                Symbology.valueOf(json.text("symbol")),
                 json.texts("parts").stream().map(LabelPart::valueOf).collect(Collectors.toSet()),
                 json.text("english"),
                 json.text("chinese"),

@@ -26,7 +26,6 @@ import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.UnreadableTableException;
-import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -50,7 +49,7 @@ public class PackingLineImporter implements Importer {
     private final MovementService movementService;
     private final LotRepository lotRepository;
     private final UnitLabelRepository unitLabelRepository;
-    private final PackingFileRepository packingFileRepository;
+    private final PackingLockRepository packingLockRepository;
 
     @Inject
     PackingLineImporter(
@@ -59,13 +58,13 @@ public class PackingLineImporter implements Importer {
             MovementService movementService,
             LotRepository lotRepository,
             UnitLabelRepository unitLabelRepository,
-            PackingFileRepository packingFileRepository) {
+            PackingLockRepository packingLockRepository) {
         this.unitOfWork = unitOfWork;
         this.packingRuleChecker = packingRuleChecker;
         this.movementService = movementService;
         this.lotRepository = lotRepository;
         this.unitLabelRepository = unitLabelRepository;
-        this.packingFileRepository = packingFileRepository;
+        this.packingLockRepository = packingLockRepository;
     }
 
     @Override
@@ -174,26 +173,9 @@ public class PackingLineImporter implements Importer {
 
     /** A file that was sent twice has two jobs, which pass their checks side by side. They take turns by locking one row, and the second stops here. */
     private Optional<String> takenMeanwhile(Set<String> cases, Map<String, String> before) {
-        packingFileRepository.takeTurn();
+        packingLockRepository.takeTurn();
         return unitLabelRepository.units(cases).keySet().stream()
                 .filter(number -> !before.containsKey(number))
                 .findFirst();
-    }
-
-    /** Each stored row is its line, followed by the cells; only the lot can have commas. */
-    @Override
-    public ImportTable adopt(CanonicalJson parameters) {
-        List<String> header =
-                List.of(PackingLineFile.CODE, PackingLineFile.CASE, PackingLineFile.PALLET, ReleaseColumns.LOT);
-        List<List<String>> rows = packingFileRepository.content(parameters.text("file")).stream()
-                .flatMap(String::lines)
-                .map(row -> List.of(row.split(",", header.size() + 1)))
-                .toList();
-        packingFileRepository.delete(parameters.text("file"));
-        return new ImportTable(
-                header,
-                rows.stream().map(row -> row.subList(1, row.size())).toList(),
-                rows.stream().map(row -> Integer.valueOf(row.getFirst())).toList(),
-                List.of());
     }
 }

@@ -13,7 +13,7 @@ class PackingTables implements TableOwner {
     @Override
     public List<DatabaseTable> tables() {
         return List.of(
-                DatabaseTable.ofOrganisation("packing_file"),
+                DatabaseTable.ofOrganisation("packing_lock"),
                 DatabaseTable.ofOrganisation("packing_station")
                         .withKey("account_id")
                         .deletedAfter(Duration.ofDays(30), "changed_at"),

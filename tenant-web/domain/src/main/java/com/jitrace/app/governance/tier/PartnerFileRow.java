@@ -34,7 +34,7 @@ record PartnerFileRow(int line, PartnerForm form) {
             "partnership", BilingualText.of("column.state"), List.of(ImportField.titled("column.state")));
     private static final Predicate<String> ENDED = ImportField.titled("partnership.ENDED");
 
-    static final List<ImportField> OF_EVERY_PATRON = List.of(
+    private static final List<ImportField> OF_EVERY_PATRON = List.of(
             ImportField.of(
                             "name",
                             ColumnHeaderDictionary.COMPANY,

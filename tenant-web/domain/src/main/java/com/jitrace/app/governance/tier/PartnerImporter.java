@@ -26,7 +26,6 @@ import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.table.VoidedRowMark;
 import com.jitrace.app.text.LocalisableMessage;
-import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -35,7 +34,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -213,23 +211,5 @@ public class PartnerImporter implements Importer {
 
     private void note(ImportRun run, SaveResult.Stored written) {
         unitOfWork.inTransaction(() -> run.portion(() -> written));
-    }
-
-    @Override
-    public ImportTable adopt(CanonicalJson parameters) {
-        List<List<String>> rows = parameters.objects(
-                "partners",
-                form -> List.of(
-                        form.text("name"),
-                        form.text("login"),
-                        form.text("kind"),
-                        form.text("places"),
-                        String.valueOf(form.whole("days")),
-                        String.valueOf(form.whole("admits"))));
-        return new ImportTable(
-                PartnerFileRow.OF_EVERY_PATRON.stream().map(ImportField::id).toList(),
-                rows,
-                IntStream.range(2, rows.size() + 2).boxed().toList(),
-                List.of());
     }
 }

@@ -61,10 +61,10 @@ record CheckedImportFile(ImportFileCheck check, Importer.Writer writer) {
                     "", "line.file-outdated", check.faults().getFirst().line()));
         }
         if (!check.isGood() && !check.options().isSet(ImportOptions.LEAVE_OUT)) {
-            return Optional.of(importer.commonCause(check.faults()).orElse(FieldFault.of("", "movements.faults")));
+            return Optional.of(FieldFault.of("", "movements.faults"));
         }
         return events && check.rowsToRecord() == 0
-                ? Optional.of(importer.commonCause(check.faults()).orElse(FieldFault.of("", "movements.nothing")))
+                ? Optional.of(FieldFault.of("", "movements.nothing"))
                 : check.commitFault();
     }
 

@@ -93,10 +93,7 @@ public final class ImportFileCheck {
 
     /** The rows that have as many cells as the header; the others are reported as faults. */
     public List<FieldRow> wholeRows() {
-        file.rows()
-                .filter(row -> !row.isWhole())
-                .forEach(row ->
-                        fault(row.fault("", "import.wrong-number-of-cells").withCode("list.cells")));
+        file.rows().filter(row -> !row.isWhole()).forEach(row -> fault(FieldFault.ofCellCount(row.line())));
         return file.rows().filter(FieldRow::isWhole).toList();
     }
 
@@ -121,7 +118,7 @@ public final class ImportFileCheck {
         return Optional.ofNullable(offers.get(column));
     }
 
-    /** A row keeps its first such fault, until the importer finds one: programs know those by their codes. */
+    /** A row keeps its first such fault, until the importer finds one, which says more about that kind of file. */
     void faultOfValue(FieldFault fault) {
         faultyLines.set(fault.line());
         faultsOfValues.putIfAbsent(fault.line(), fault);

@@ -67,13 +67,16 @@ public class ImportJob implements JobHandler {
     @Override
     public JobResult run(JobRun run) {
         try (ImportMemorySlot slot = ImportMemorySlot.forJob()) {
-            return run(run, slot);
+            return run.parameters()
+                    .optionalText(FILE)
+                    .flatMap(id -> unitOfWork.inTransaction(() -> fileImportRepository.find(id)))
+                    .map(file -> run(run, file, slot))
+                    .orElseGet(() -> new JobResult.NotDone("import.file-gone", ""));
         }
     }
 
-    private JobResult run(JobRun run, ImportMemorySlot slot) {
+    private JobResult run(JobRun run, StagedFile file, ImportMemorySlot slot) {
         Importer importer = importerRegistry.of(run.kind());
-        StagedFile file = unitOfWork.inTransaction(() -> fileOf(run, importer, fileImportRepository));
         ImportTable table = slot.holding(unitOfWork.inTransaction(() -> fileImportRepository.table(file.id())));
         JobResult finished = new JobResult.Finished(Optional.empty(), file.id());
         if (file.stage() == StagedFile.Stage.RECORDED || table.rows().isEmpty()) {
@@ -93,18 +96,6 @@ public class ImportJob implements JobHandler {
                                 fileImportRepository, unitOfWork, importer, file.id(), checked, Optional.of(run))
                         .record());
         return outcome instanceof ImportResult.Refused refused ? notDone(refused.fault()) : finished;
-    }
-
-    private StagedFile fileOf(JobRun run, Importer importer, FileImportRepository files) {
-        return files.find(run.parameters().optionalText(FILE).orElse(run.id()))
-                .orElseGet(() -> files.add(
-                        run.id(),
-                        run.kind(),
-                        new ImportOptions(run.parameters()),
-                        "",
-                        importer.adopt(run.parameters()).text(),
-                        run.who().accountId(),
-                        unitOfWork.now()));
     }
 
     /** A job keeps one argument of its reason. The file's page shows a longer one. */

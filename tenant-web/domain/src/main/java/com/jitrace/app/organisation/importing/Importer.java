@@ -1,14 +1,12 @@
 package com.jitrace.app.organisation.importing;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.table.VoidedRowMark;
-import com.jitrace.chain.entry.CanonicalJson;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -70,18 +68,8 @@ public interface Importer {
         return Optional.empty();
     }
 
-    /** What a refused commit of such a list says in place of "it has faults", if they all have one cause. */
-    default Optional<FieldFault> commonCause(List<FieldFault> faults) {
-        return Optional.empty();
-    }
-
     /** Whether a corrected file counts as another one, so that its rows can follow those of the uploaded one. */
     default boolean isNewAfterCorrection() {
         return false;
-    }
-
-    /** Takes over the rows of a job that release ca2e72b4 started without a staged file. */
-    default ImportTable adopt(CanonicalJson parameters) {
-        throw new IllegalStateException("jobs of kind " + kind() + " always name a staged file");
     }
 }

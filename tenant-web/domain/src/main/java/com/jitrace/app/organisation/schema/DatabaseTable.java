@@ -36,7 +36,7 @@ public record DatabaseTable(
         return new DatabaseTable(name, isInControlDatabase, true, versionName, key, retentionPolicies);
     }
 
-    /** Cached results stay until the table changes. A migration inserts the row, because nodes of the previous release must count changes too. */
+    /** Cached results stay until the table changes. A migration inserts the row that counts its changes. */
     public DatabaseTable versioned() {
         return new DatabaseTable(name, isInControlDatabase, isExported, Optional.of(name), key, retentionPolicies);
     }

@@ -151,12 +151,10 @@ public class PassportImporter implements Importer {
                 located.add(new SubjectRow(
                         subject, row, bySerial && !found.author().writes(PassportVersionRepository.SERIAL_FIELD)));
             } else if (bySerial) {
-                // programs know such a row by this code
                 check.fault(row.fault(
-                                PassportVersionRepository.SERIAL_FIELD,
-                                "passports.serial-unknown",
-                                row.text(PassportVersionRepository.SERIAL_FIELD))
-                        .withCode("passports.only-items"));
+                        PassportVersionRepository.SERIAL_FIELD,
+                        "passports.serial-unknown",
+                        row.text(PassportVersionRepository.SERIAL_FIELD)));
             } else {
                 check.fault(PassportService.unknown(names.get(at)).inLine(row.line()));
             }

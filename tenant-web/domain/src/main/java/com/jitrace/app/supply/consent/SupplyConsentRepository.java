@@ -20,11 +20,10 @@ interface SupplyConsentRepository {
     }
 
     /** An existing one stays as it is. */
-    default void add(
-            String party, String productId, SupplyConsent.SupplyConsentState state, boolean supplied, long now) {
+    default void add(String party, String productId, SupplyConsent.SupplyConsentState state, long now) {
         Sql.of(
                         "INSERT INTO supply_consent (id, party, product_id, state, supplied, changed_at) VALUES (?) ON DUPLICATE KEY UPDATE id = id",
-                        List.of(SupplyConsent.idOf(party, productId), party, productId, state.name(), supplied, now))
+                        List.of(SupplyConsent.idOf(party, productId), party, productId, state.name(), false, now))
                 .execute(session());
     }
 

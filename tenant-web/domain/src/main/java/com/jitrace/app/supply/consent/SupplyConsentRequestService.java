@@ -1,6 +1,5 @@
 package com.jitrace.app.supply.consent;
 
-import com.jitrace.app.goods.supplied.StandInPairingRepository;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -16,7 +15,6 @@ import java.util.function.BooleanSupplier;
 public class SupplyConsentRequestService {
     private final Databases databases;
     private final SupplyConsentRepository consents;
-    private final StandInPairingRepository standInPairingRepository;
     private final SupplyNameService names;
     private final EventPublisher eventPublisher;
     private final Clock clock;
@@ -25,13 +23,11 @@ public class SupplyConsentRequestService {
     SupplyConsentRequestService(
             Databases databases,
             SupplyConsentRepository consents,
-            StandInPairingRepository standInPairingRepository,
             SupplyNameService names,
             EventPublisher eventPublisher,
             Clock clock) {
         this.databases = databases;
         this.consents = consents;
-        this.standInPairingRepository = standInPairingRepository;
         this.names = names;
         this.eventPublisher = eventPublisher;
         this.clock = clock;
@@ -41,7 +37,7 @@ public class SupplyConsentRequestService {
      * The maker's decision; the first call asks for it.
      *
      * @param party the sender's at the customer
-     * @param suppliedBefore whether it was supplied without a consent, as before the upgrade; asked only by the first call
+     * @param suppliedBefore whether it was supplied before consents were needed; asked only by the first call
      */
     public SupplyConsentState request(
             OrganisationId maker, String party, String productId, BooleanSupplier suppliedBefore) {
@@ -53,12 +49,8 @@ public class SupplyConsentRequestService {
         String summary = names.of(maker, party, productId).summary();
         boolean running = suppliedBefore.getAsBoolean();
         return databases.inTransaction(maker, () -> {
-            // an older web node supplies without consent, also after the migration
-            boolean supplied =
-                    !standInPairingRepository.standingBatches(party, productId).isEmpty();
-            SupplyConsentState first =
-                    supplied || running ? SupplyConsentState.UNCONFIRMED : SupplyConsentState.REQUESTED;
-            consents.add(party, productId, first, supplied, clock.millis());
+            SupplyConsentState first = running ? SupplyConsentState.UNCONFIRMED : SupplyConsentState.REQUESTED;
+            consents.add(party, productId, first, clock.millis());
             eventPublisher.publish(new SupplyConsentChangedEvent(id, id, party, first, summary));
             return consents.lock(id).orElseThrow().getState();
         });

@@ -95,23 +95,19 @@ public record GateDecision(GateVerdictKind decision, List<GateRefusalReason> rea
                         and(List.of(GateRefusalReason.ACCEPTED_OFFLINE)).reasons());
     }
 
-    /** For a part whose record may still come: it waits, unless something else speaks against it. Its reason stays one that programs know. */
-    public Optional<GateDecision> awaitingRecord(boolean isKnown) {
+    /** For a part whose record may still come: it waits, unless something else speaks against it. */
+    public Optional<GateDecision> awaitingRecord() {
         Set<GateRefusalReason> ofMissingRecord = EnumSet.of(
                 GateRefusalReason.MISTYPED,
                 GateRefusalReason.UNKNOWN,
                 GateRefusalReason.NOT_ADDRESSED,
                 GateRefusalReason.NOT_AUTHORISED);
-        return Optional.of(new GateDecision(
-                        GateVerdictKind.QUARANTINE,
-                        List.of(isKnown ? GateRefusalReason.NOT_ADDRESSED : GateRefusalReason.UNKNOWN)))
+        return Optional.of(because(List.of(GateRefusalReason.AWAITS_RECORD)))
                 .filter(waiting -> !isAccepted() && ofMissingRecord.containsAll(reasons));
     }
 
     public boolean awaitsRecord() {
-        return decision == GateVerdictKind.QUARANTINE
-                && (reasons.equals(List.of(GateRefusalReason.NOT_ADDRESSED))
-                        || reasons.equals(List.of(GateRefusalReason.UNKNOWN)));
+        return reasons.contains(GateRefusalReason.AWAITS_RECORD);
     }
 
     public boolean isAccepted() {

@@ -22,6 +22,8 @@ public enum GateRefusalReason {
     WRONG_PLACE(GateVerdictKind.REJECT, true),
     /** It was not shipped to this organisation. */
     NOT_ADDRESSED(GateVerdictKind.REJECT, false),
+    /** Its supplier has not registered or shipped it yet. The gate judges it again when that record comes. */
+    AWAITS_RECORD(GateVerdictKind.QUARANTINE, false),
     /** A part with this code is already in stock or built in. */
     ALREADY_RECEIVED(GateVerdictKind.REJECT, false),
     /** It is in a unit, which the chain can receive only as a whole. */

@@ -142,8 +142,16 @@ public class GateScan {
         return decision;
     }
 
+    /** Older rows of waiting parts have the reason of a rejection; they cannot be rewritten, because their hash is on the chain. */
     public List<GateRefusalReason> reasons() {
-        return reasons(reasons);
+        return reasons(decision, reasons);
+    }
+
+    static List<GateRefusalReason> reasons(GateVerdictKind decision, String stored) {
+        return decision == GateVerdictKind.QUARANTINE
+                        && List.of("UNKNOWN", "NOT_ADDRESSED").contains(stored)
+                ? List.of(GateRefusalReason.AWAITS_RECORD)
+                : reasons(stored);
     }
 
     /** Reads names that are divided by spaces. */

@@ -336,8 +336,7 @@ public class GateScanService {
             ReceivingGate gate, Asked asked, Seen seen, GateScanRules.Ruling ruling, MovementRuleResult ofRules) {
         Optional<GateScannedGoods> part =
                 seen.part().stream().<GateScannedGoods>map(GatePartFacts::item).findFirst();
-        Optional<GateDecision> waiting =
-                ruling.decision().awaitingRecord(part.isPresent()).filter(any -> seen.lacksRecord());
+        Optional<GateDecision> waiting = ruling.decision().awaitingRecord().filter(any -> seen.lacksRecord());
         Decided decided =
                 store(gate, asked, part, waiting.map(GateScanRules.Ruling::only).orElse(ruling), ofRules);
         if (waiting.isPresent()) {

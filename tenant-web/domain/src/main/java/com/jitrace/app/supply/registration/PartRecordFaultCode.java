@@ -1,7 +1,6 @@
 package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.code.ScannedLabelText;
-import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.LocalisableMessage;
@@ -9,7 +8,7 @@ import java.util.stream.Stream;
 
 /** The codes of faults in a part's record. The last four are deviations of the part, which can be recorded on request. */
 public enum PartRecordFaultCode {
-    CELLS,
+    PIECES,
     CODE_MISSING,
     CODE_MISTYPED,
     CODE_UNKNOWN,
@@ -27,18 +26,13 @@ public enum PartRecordFaultCode {
     OUT_OF_TOLERANCE,
     DIFFERS;
 
-    /** Programs know only these codes, so the faults that any import finds in values count as those of form. */
-    public static PartRecordFaultCode of(FieldFault fault) {
-        return fault.code().equals(ImportFileCheck.SENT_BEFORE)
-                ? REGISTERED_ALREADY
-                : Stream.of(values())
-                        .filter(problem -> problem.name().equals(fault.code()))
-                        .findFirst()
-                        .orElse(VALUE_FORM);
+    /** Whether the fault has this code. Those that every import finds have none of these. */
+    public boolean isCodeOf(FieldFault fault) {
+        return name().equals(fault.code());
     }
 
-    public boolean isDeviation() {
-        return this == MISSING || this == WRONG_UNIT || this == OUT_OF_TOLERANCE || this == DIFFERS;
+    public static boolean isDeviation(FieldFault fault) {
+        return Stream.of(MISSING, WRONG_UNIT, OUT_OF_TOLERANCE, DIFFERS).anyMatch(code -> code.isCodeOf(fault));
     }
 
     /**

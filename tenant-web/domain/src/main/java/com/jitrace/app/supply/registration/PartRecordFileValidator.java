@@ -58,7 +58,9 @@ final class PartRecordFileValidator {
 
     private void row(int number, List<String> row) {
         if (!file.isWhole(row)) {
-            fault(number, "", String.join(",", row), PartRecordFaultCode.CELLS, columns);
+            faults.add(FieldFault.ofCellCount(number)
+                    .withValue(String.join(",", row))
+                    .withSuggestion(columns));
             return;
         }
         Optional<IssuedItem> item = item(number, file.code(row));

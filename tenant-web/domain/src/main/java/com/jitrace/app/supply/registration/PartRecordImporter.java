@@ -193,8 +193,7 @@ public class PartRecordImporter implements Importer {
         (check.options().isSet(ImportOptions.LEAVE_OUT) ? taken : good)
                 .forEach(row -> check.row(row.line(), RowEffect.ADD, () -> describe(row.record())));
         result.faults().stream()
-                .filter(fault ->
-                        !withDeviations || !PartRecordFaultCode.of(fault).isDeviation())
+                .filter(fault -> !withDeviations || !PartRecordFaultCode.isDeviation(fault))
                 .forEach(fault -> report(fault, check));
         note(good, check);
         return assignment
@@ -227,7 +226,7 @@ public class PartRecordImporter implements Importer {
 
     private static void report(FieldFault fault, ImportFileCheck check) {
         check.fault(fault);
-        if (PartRecordFaultCode.of(fault) == PartRecordFaultCode.UNKNOWN_CHARACTERISTIC) {
+        if (PartRecordFaultCode.UNKNOWN_CHARACTERISTIC.isCodeOf(fault)) {
             check.markUnclear(check.file().columnOf(fault));
         }
     }

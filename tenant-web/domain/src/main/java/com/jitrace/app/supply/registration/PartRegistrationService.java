@@ -105,14 +105,14 @@ public class PartRegistrationService {
         }
         int most = assignment.get().number().tracing() == TracingMode.LOT ? item.batchCount() - item.index() : 1;
         if (made.pieces() < 1 || made.pieces() > most) {
-            return refused(String.valueOf(made.pieces()), PartRecordFaultCode.CELLS);
+            return refused(String.valueOf(made.pieces()), PartRecordFaultCode.PIECES);
         }
         String subject =
                 item.ref() + "/" + item.index() + (made.pieces() == 1 ? "" : "-" + (item.index() + made.pieces() - 1));
         PartRecordCheck.Result result = new PartRecordCheck(assignment.get(), 0)
                 .check(subject, typed(made), made.lot().strip());
-        boolean refuse = result.faults().stream()
-                .anyMatch(fault -> !PartRecordFaultCode.of(fault).isDeviation() || !withDeviations);
+        boolean refuse =
+                result.faults().stream().anyMatch(fault -> !PartRecordFaultCode.isDeviation(fault) || !withDeviations);
         return refuse ? new NotRegistered(result.faults()) : write(who, assignment.get(), result, where);
     }
 

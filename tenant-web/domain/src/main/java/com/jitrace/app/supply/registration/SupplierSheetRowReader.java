@@ -64,8 +64,8 @@ record SupplierSheetRowReader(ImportFileCheck check, SupplierSheetTarget target,
                         lot(row));
         // the gate decides about a deviation, but a wrong unit is more likely a wrong column
         result.faults().stream()
-                .filter(fault -> !PartRecordFaultCode.of(fault).isDeviation()
-                        || PartRecordFaultCode.of(fault) == PartRecordFaultCode.WRONG_UNIT)
+                .filter(fault ->
+                        !PartRecordFaultCode.isDeviation(fault) || PartRecordFaultCode.WRONG_UNIT.isCodeOf(fault))
                 .forEach(check::fault);
         int pieces = pieces(row);
         return result.record()

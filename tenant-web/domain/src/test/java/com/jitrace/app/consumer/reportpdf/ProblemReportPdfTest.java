@@ -167,7 +167,9 @@ class ProblemReportPdfTest {
             Language language = Language.CONSOLE.get(state.ordinal() % 2);
             String text = text(draw(file(WORDS, answered(state, language), ""), language));
             assertThat(NEVER.matcher(text).find()).as(state + " " + text).isFalse();
-            assertThat(text).doesNotContain("paper.", "verdict.", "why.", "mark.", "proof.UN", "□");
+            assertThat(text)
+                    .doesNotContain("paper.", "verdict.", "mark.", "proof.UN", "□")
+                    .doesNotContainPattern("why\\.\\S");
         }
     }
 

@@ -71,7 +71,7 @@ class MovementImportCheckTest {
                         "6 city CITY_TOO_LONG " + "x".repeat(80),
                         "7 at TIME_FORM ",
                         "8 at TIME_WINDOW ",
-                        "9  CELLS code,region,city,time",
+                        "9  list.cells code,region,city,time",
                         "10 code CODE_MISSING ",
                         "11 region REGION_MISSING ");
     }

@@ -129,7 +129,6 @@ class LabelLayoutSearchTest {
                 .contains("M4TZ 9PKC 01DXW", "7F3KQ no. 12")
                 .doesNotContain(SampleLabels.GTIN);
         assertThat(LabelDesign.parse(design.stored())).isEqualTo(design);
-        assertThat(design.stored()).as("what release 0.4 reads").contains("\"symbol\":\"QR_SHORT\"");
     }
 
     @Test

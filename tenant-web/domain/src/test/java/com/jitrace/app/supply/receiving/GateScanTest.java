@@ -2,6 +2,8 @@ package com.jitrace.app.supply.receiving;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.supply.decision.GateRefusalReason;
+import com.jitrace.app.supply.decision.GateVerdictKind;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.util.List;
@@ -13,5 +15,16 @@ class GateScanTest {
         CanonicalJson value = CanonicalJson.EMPTY.with("name", "a}, {b").with("value", "1");
         String stored = new com.jitrace.chain.entry.Json.Array(List.of(value, value)).toString();
         assertThat(SpecificationDeviation.objects(GateScan.asJson(stored))).containsExactly(value, value);
+    }
+
+    @Test
+    void aPartThatWasPutAsideWithTheReasonOfARejectionAwaitsItsRecord() {
+        for (GateRefusalReason stored : List.of(GateRefusalReason.UNKNOWN, GateRefusalReason.NOT_ADDRESSED)) {
+            assertThat(GateScan.reasons(GateVerdictKind.QUARANTINE, stored.name()))
+                    .containsExactly(GateRefusalReason.AWAITS_RECORD);
+            assertThat(GateScan.reasons(GateVerdictKind.REJECT, stored.name())).containsExactly(stored);
+        }
+        assertThat(GateScan.reasons(GateVerdictKind.QUARANTINE, "UNKNOWN ACCEPTED_OFFLINE"))
+                .containsExactly(GateRefusalReason.UNKNOWN, GateRefusalReason.ACCEPTED_OFFLINE);
     }
 }

@@ -148,15 +148,6 @@ public final class PageAccess {
             Map.entry("/console/network.xhtml", Set.of(Role.OPERATOR)),
             Map.entry("/console/platform.xhtml", Set.of(Role.OPERATOR)));
 
-    /** Addresses of released versions, which live on in bookmarks, mails and stored notifications. */
-    static final Map<String, String> MOVED = Map.of(
-            "/console/approvals.xhtml",
-            "/console/tasks.xhtml",
-            "/console/tiers.xhtml",
-            "/console/partners.xhtml",
-            "/console/catalogue.xhtml",
-            "/console/products.xhtml");
-
     private PageAccess() {}
 
     public static boolean allows(String path, SignedInUser who) {

@@ -227,12 +227,7 @@ public class SecurityFilter implements Filter {
     private boolean turnedAway(HttpServletRequest request, HttpServletResponse response, HttpRequestGuardInput asked)
             throws IOException {
         Optional<SignedInUser> who = currentUser.who();
-        String moved = PageAccess.MOVED.get(asked.path());
-        if (moved != null) {
-            response.setStatus(HttpServletResponse.SC_MOVED_PERMANENTLY);
-            response.setHeader(
-                    "Location", moved + (request.getQueryString() == null ? "" : "?" + request.getQueryString()));
-        } else if (who.isEmpty()) {
+        if (who.isEmpty()) {
             askToSignIn(request, response, asked);
         } else if (!PageAccess.allows(asked.path(), who.get())) {
             ProblemWriter.answer(request, response, ExceptionResponses.notAllowed(true));

@@ -103,6 +103,7 @@ class OpenedBottlesIT {
                 .contains(AMBER, "在广东省汕头市开封", "report-now")
                 .doesNotContain("voucher-offer");
         assertThat(alerts(bottles)).singleElement().satisfies(alert -> {
+            assertThat(alert.getString("kind")).isEqualTo("REFILL");
             assertThat(alert.getString("strength")).isEqualTo("WEAK");
             assertThat(alert.toString()).contains("Checked after it was opened").doesNotContain("Golden Leaf");
         });

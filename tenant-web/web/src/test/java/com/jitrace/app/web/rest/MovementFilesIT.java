@@ -43,7 +43,7 @@ class MovementFilesIT {
         assertThat(faults.get(3)).matches("8 region DE-HHH REGION_UNKNOWN .*DE-HH.*");
         assertThat(faults.get(4)).isEqualTo("10 city " + LONG_CITY + " CITY_TOO_LONG " + LONG_CITY.substring(1));
         assertThat(faults.get(5)).isEqualTo("12 time yesterday TIME_FORM ");
-        assertThat(faults.get(6)).startsWith("20  " + wine.code(19) + ",DE-HH CELLS code,region,city,time");
+        assertThat(faults.get(6)).startsWith("20  " + wine.code(19) + ",DE-HH list.cells code,region,city,time");
 
         assertThat(SHOP.distributor
                         .get(run.path() + "/bad-rows.csv")

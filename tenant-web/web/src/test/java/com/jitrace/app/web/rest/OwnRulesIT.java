@@ -329,39 +329,42 @@ class OwnRulesIT {
         String migration =
                 Files.readString(Path.of("../../sql/src/main/resources/db/organisation/V148__own_rules.sql"));
         List<String> choices = List.of("say \"a\"", "c:\\new", "红 🍷", "x".repeat(60));
+        // a later migration drops the table, so its rows come from a subquery
+        String row =
+                "SELECT ? AS place, ? AS id, ? AS target, ? AS type, ? AS label_en, ? AS label_zh, ? AS unit, ? COLLATE utf8mb4_unicode_ci AS choices, ? AS shown, ? AS retired";
+        Sql rows = IntStream.range(0, 39)
+                .mapToObj(one -> Sql.of(
+                        row,
+                        one + 1,
+                        "n" + one,
+                        "PRODUCT",
+                        one == 0 ? "YES_NO" : "NUMBER",
+                        "Size",
+                        "Size",
+                        one == 0 ? "" : "″",
+                        "",
+                        false,
+                        true))
+                .reduce(
+                        Sql.of(
+                                row,
+                                0,
+                                "version",
+                                "LOT",
+                                "CHOICE",
+                                "A \"b\"",
+                                "颜色",
+                                "",
+                                String.join("\n", choices),
+                                true,
+                                false),
+                        (earlier, next) -> Sql.of("? UNION ALL ?", earlier, next));
+        String[] statements =
+                migration.substring(migration.indexOf("SET SESSION")).split(";\n", -1);
         APPLICATION.the(Databases.class).of(old.organisation.id(), session -> {
-            String insert =
-                    "INSERT INTO brand_field (id, target, type, label_en, label_zh, unit, choices, shown, retired) VALUES (?)";
-            Sql.of(
-                            insert,
-                            List.of(
-                                    "version",
-                                    "LOT",
-                                    "CHOICE",
-                                    "A \"b\"",
-                                    "颜色",
-                                    "",
-                                    String.join("\n", choices),
-                                    true,
-                                    false))
-                    .execute(session);
-            IntStream.range(0, 39)
-                    .forEach(one -> Sql.of(
-                                    insert,
-                                    List.of(
-                                            "n" + one,
-                                            "PRODUCT",
-                                            one == 0 ? "YES_NO" : "NUMBER",
-                                            "Size",
-                                            "Size",
-                                            one == 0 ? "" : "″",
-                                            "",
-                                            false,
-                                            true))
-                            .execute(session));
-            Stream.of(migration.substring(migration.indexOf("SET SESSION")).split(";\n"))
-                    .forEach(statement -> Sql.of(statement).execute(session));
-            return true;
+            Sql.of(statements[0]).execute(session);
+            return Sql.of(statements[1].replace("FROM brand_field", "FROM (?) brand_field"), rows)
+                    .update(session);
         });
 
         List<JsonObject> fields = old.admin.list("fields");

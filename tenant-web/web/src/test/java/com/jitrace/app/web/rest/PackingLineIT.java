@@ -6,7 +6,6 @@ import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.job.JobRequest;
 import com.jitrace.app.organisation.job.JobService;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.Batch;
@@ -20,7 +19,6 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -296,20 +294,16 @@ class PackingLineIT {
     }
 
     @Test
-    void aJobThatAnEarlierReleaseLeftGoesOn() {
-        Batch wine = BRAND.issued(BRAND.product("Waiting wine"), 1);
-        BRAND.organisation.as(
+    void aJobWithoutAStagedFileAsksForTheFileAgain() {
+        String job = BRAND.organisation.as(
                 Role.BRAND_USER,
-                () -> APPLICATION.the(UnitOfWork.class).inTransaction(() -> {
-                    Sql.of(
-                                    "INSERT INTO packing_file (id, content) VALUES ('old', ?)",
-                                    "4," + wine.code(0) + "," + label() + ",,A,1")
-                            .execute(APPLICATION.the(Session.class));
-                    return APPLICATION
-                            .the(JobService.class)
-                            .start(new JobRequest("packing", "1", CanonicalJson.EMPTY.with("file", "old"), 1));
-                }));
+                () -> APPLICATION
+                        .the(UnitOfWork.class)
+                        .inTransaction(() -> APPLICATION
+                                .the(JobService.class)
+                                .start(new JobRequest("packing", "1", CanonicalJson.EMPTY, 1))
+                                .id()));
         APPLICATION.settleAndPublish();
-        assertThat(lotOf(wine)).isEqualTo("A,1 1 never");
+        assertThat(BRAND.user.get("jobs/" + job).text()).contains("import.file-gone");
     }
 }

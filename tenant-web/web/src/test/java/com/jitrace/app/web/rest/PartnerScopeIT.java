@@ -86,7 +86,8 @@ class PartnerScopeIT {
             assertThat(BRAND.admin.post("receipts", receipt).faults()).contains("receiving.only-at-gate");
         }
         DryRun run = DryRun.of(BRAND.admin, "receive", "code,region", part.code(0) + ",DE-BY");
-        assertThat(run.commit(Body.EMPTY).expect(422).text()).contains("receiving gate");
+        assertThat(run.faults()).singleElement().asString().contains("ONLY_AT_GATE");
+        assertThat(run.commit(Body.EMPTY).faults()).containsExactly("movements.faults");
         BRAND.clerk.post("receipts", part.all()).expect(403);
     }
 

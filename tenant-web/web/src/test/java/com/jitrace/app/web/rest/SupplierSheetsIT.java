@@ -148,7 +148,7 @@ class SupplierSheetsIT {
         TestGate gate = TestGate.open(BRAND, foundry.part());
         for (String mark : List.of("D-1", "D-2", "D-3", "D-4")) {
             JsonObject early = gate.scan(mark);
-            TestGate.assertDecision(early, "QUARANTINE", "UNKNOWN");
+            TestGate.assertDecision(early, "QUARANTINE", "AWAITS_RECORD");
             assertThat(early.getBoolean("awaitsRecord")).isTrue();
         }
         TestGate.assertDecision(gate.scan(Batch.UNKNOWN_CODE), "REJECT", "UNKNOWN");
@@ -178,7 +178,7 @@ class SupplierSheetsIT {
         supply.register(1, "10");
         IntStream.of(0, 1)
                 .forEach(index ->
-                        TestGate.assertDecision(gate.scan(supply.parts().code(index)), "QUARANTINE", "NOT_ADDRESSED"));
+                        TestGate.assertDecision(gate.scan(supply.parts().code(index)), "QUARANTINE", "AWAITS_RECORD"));
 
         BRAND.admin.record("partrecords", supply.record(0, "S0"));
         maker.delivers(supply.parts().items(1, 1));

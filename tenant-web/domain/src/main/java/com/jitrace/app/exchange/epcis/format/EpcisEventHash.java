@@ -86,7 +86,7 @@ public final class EpcisEventHash {
         return NUMBER.matcher(text).matches() ? Optional.of(new BigDecimal(text)) : Optional.empty();
     }
 
-    /** As release ca2e72b4 computed it, whose stored events must still be recognised. */
+    /** As release 0.3 computed it, whose stored events must still be recognised. */
     static String earlier(EpcisEvent event) {
         return sha256(preHash(event, new EpcisEventHash(event.namespaces(), Epc::canonical)));
     }

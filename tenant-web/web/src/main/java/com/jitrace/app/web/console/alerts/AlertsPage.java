@@ -44,6 +44,7 @@ public class AlertsPage {
                         PART_TWICE,
                         COPY,
                         CHECKS_AFTER_SALE,
+                        REFILL,
                         FAR_REGISTRATION,
                         FAR_CHECK_REGISTRATION,
                         UNRELEASED_REGISTRATION -> "twin";

@@ -34,7 +34,6 @@ public class GateScanPage {
     private static final int ROWS = 30;
     private static final List<String> WORDS = List.of(
             "keyboard",
-            "awaits-record",
             "entered.CUSTOMER",
             "entered.LINK",
             "live.network",
@@ -197,9 +196,7 @@ public class GateScanPage {
     }
 
     private List<String> ofReasons(GateScan scan) {
-        return scan.awaitsRecord()
-                ? List.of(consolePageContext.say("receiving.awaits-record"))
-                : scan.unit().map(unit -> sentences(scan, unit)).orElseGet(() -> reasons(scan.reasons()));
+        return scan.unit().map(unit -> sentences(scan, unit)).orElseGet(() -> reasons(scan.reasons()));
     }
 
     private List<String> sentences(GateScan scan, GatePartUnit unit) {

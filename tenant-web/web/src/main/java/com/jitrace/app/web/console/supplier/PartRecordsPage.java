@@ -3,7 +3,6 @@ package com.jitrace.app.web.console.supplier;
 import com.jitrace.app.goods.media.MediaUploadService;
 import com.jitrace.app.supply.part.PartFileService;
 import com.jitrace.app.supply.part.SupplierPartNumberService;
-import com.jitrace.app.supply.registration.PartRecordFaultCode;
 import com.jitrace.app.supply.registration.PartRegistrationService;
 import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.supply.specification.SpecificationCharacteristic;
@@ -196,11 +195,7 @@ public class PartRecordsPage {
     private void tell(FieldFault fault) {
         String where = consolePageContext.items(fault.field().isEmpty() ? fault.value() : fault.field());
         consolePageContext.refuse((where.isEmpty() ? "" : where + ": ")
-                + consolePageContext.say(
-                        PartRecordFaultCode.of(fault) == PartRecordFaultCode.CELLS
-                                ? "part.pieces-bad"
-                                : fault.why().key(),
-                        SpecificationCharacteristic.asDrawn(fault.suggestion())));
+                + consolePageContext.say(fault.why().key(), SpecificationCharacteristic.asDrawn(fault.suggestion())));
     }
 
     public PlaceForm getPlace() {

@@ -44,7 +44,6 @@ import jakarta.ws.rs.core.Response;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -61,17 +60,6 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class ProductsResource {
-    /** Programs know these faults of a catalogue by codes of their own. */
-    private static final Map<String, String> RELEASED_CODES = Map.of(
-            "table.too-large",
-            "import.too-large",
-            "table.too-many-rows",
-            "import.too-many-rows",
-            "table.quote",
-            "import.not-csv",
-            "list.cells",
-            "import.wrong-number-of-cells");
-
     public record ProductsTaken(
             Optional<List<Long>> submissions,
 
@@ -252,7 +240,7 @@ public class ProductsResource {
                         .map(fault -> new RestResponses.Fault(
                                 (fault.line() == 0 ? "" : "row " + fault.line() + ", ") + fault.field() + ": "
                                         + fault.value(),
-                                RELEASED_CODES.getOrDefault(fault.code(), fault.code()),
+                                fault.code(),
                                 fault.why().in(Texts.in(Language.ENGLISH))))
                         .toList());
     }

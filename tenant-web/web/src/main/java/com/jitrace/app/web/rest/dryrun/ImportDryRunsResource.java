@@ -44,7 +44,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Dry runs of the imports that record at once, with the same parameters. They have paths of their own, because an older server would ignore a flag and record the file. */
+/** Dry runs of the imports that record at once, with the same parameters. They have paths of their own, because a misspelt flag would be ignored and record the file. */
 @Path("dry-runs")
 @Produces("application/json")
 @RequestScoped

@@ -20,7 +20,10 @@ public record PartRecordFault(
         String subject,
 
         String value,
-        PartRecordFaultCode code,
+
+        @Schema(description = "Like CODE_UNKNOWN or OUT_OF_TOLERANCE; or one that all imports share, like list.cells")
+        String code,
+
         String expected,
 
         @Schema(description = "A sentence that says what to do")
@@ -35,8 +38,8 @@ public record PartRecordFault(
                         fault.line(),
                         fault.field(),
                         fault.value(),
-                        PartRecordFaultCode.of(fault),
-                        PartRecordFaultCode.of(fault) == PartRecordFaultCode.CODE_TWICE
+                        fault.code(),
+                        PartRecordFaultCode.CODE_TWICE.isCodeOf(fault)
                                 ? String.valueOf(table.row(Integer.parseInt(fault.suggestion())))
                                 : fault.suggestion(),
                         fault.why().in(Texts.in(Language.ENGLISH))))

@@ -17,6 +17,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a maker decides about the supply of its goods, whatever sender and customer have agreed. */
 class SupplyConsentIT {
@@ -193,15 +195,15 @@ class SupplyConsentIT {
         assertThat(locks.verdict(0).toString()).doesNotContain(RECALLED);
     }
 
-    @Test
-    void whatWasSuppliedBeforeTheUpgradeGoesOnAndIsListed() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"V129__consent_to_supplies.sql", "V175__consents_for_all_earlier_supplies.sql"})
+    void whatWasSuppliedBeforeTheUpgradeGoesOnAndIsListed(String file) throws IOException {
         DEALER.holds(locks.items(2, 3));
         SupplyLine direct = direct().allowedBy(MAKER, gtin);
         SupplyLine byDealer = byDealer().allowedBy(MAKER, gtin);
         direct.ship(locks.items(0, 0));
         byDealer.ship(locks.items(2, 2));
-        String migration =
-                Files.readString(Path.of("../../sql/src/main/resources/db/organisation/V129__consent_to_supplies.sql"));
+        String migration = Files.readString(Path.of("../../sql/src/main/resources/db/organisation", file));
 
         execute(MAKER, "DELETE FROM supply_consent");
         execute(MAKER, migration.substring(migration.indexOf("INSERT INTO supply_consent")));
@@ -218,7 +220,7 @@ class SupplyConsentIT {
         assertThat(direct.send(locks.items(1, 1)).faults()).containsExactly("supply.consent-ended");
     }
 
-    /** Such supplies leave no consent: those of an older web node during the upgrade, and those of goods that are sold on. */
+    /** Goods that are sold on are supplied in the database of another brand, so the migration makes no consent for them. */
     @Test
     void suppliesThatTheMigrationCannotSeeGoOnToo() {
         SupplyLine line = direct().allowedBy(MAKER, gtin);
@@ -227,11 +229,9 @@ class SupplyConsentIT {
         onward.allowedBy(MAKER, gtin).ship(Body.codes(locks.code(0)));
         execute(MAKER, "DELETE FROM supply_consent");
 
-        line.ship(locks.items(3, 3));
         onward.ship(Body.codes(locks.code(1)));
 
-        assertThat(Stream.of(line, onward).map(one -> one.consent(MAKER, gtin).getString("state")))
-                .containsOnly("UNCONFIRMED");
+        assertThat(onward.consent(MAKER, gtin).getString("state")).isEqualTo("UNCONFIRMED");
     }
 
     private SupplyLine direct() {

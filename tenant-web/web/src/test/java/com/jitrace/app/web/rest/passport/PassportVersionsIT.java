@@ -154,7 +154,7 @@ class PassportVersionsIT {
                 .containsExactly(
                         "passports.value",
                         "passports.above",
-                        "passports.only-items",
+                        "passports.serial-unknown",
                         "passports.subject-unknown",
                         "list.twice");
         assertThat(refused.text())

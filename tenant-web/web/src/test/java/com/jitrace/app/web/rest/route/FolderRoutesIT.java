@@ -96,8 +96,7 @@ class FolderRoutesIT {
             route.folder().drop("empty.csv");
             route.runToEnd();
             assertThat(route.summary())
-                    .containsExactlyInAnyOrder(
-                            "day.csv FAILED 0 [CODE_MISTYPED]", "empty.csv FAILED 0 [movements.no-file]");
+                    .containsExactlyInAnyOrder("day.csv FAILED 0 [CODE_MISTYPED]", "empty.csv FAILED 0 [table.empty]");
             assertThat(route.folder().only("failed", "day.csv.errors.csv"))
                     .content()
                     .contains("day.csv,3,code," + wine.mistyped(1), wine.code(1));

@@ -1,0 +1,88 @@
+package com.jitrace.app.web.rest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.table.ColumnChoices;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.web.testing.TestBrand;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Migrations of stored values that the data folders of the releases do not contain. */
+class MigratedValuesIT {
+
+    private static final TestBrand BRAND = TestBrand.fresh("Migrated");
+    private static final Path MIGRATIONS = Path.of("../../sql/src/main/resources/db/organisation");
+
+    @Test
+    void answersAboutColumnsAreKept() throws IOException {
+        List<String> stored = List.of("code=0;lot=-1;=3;!ACCEPT!0=-1;!SKIP_ROWS!3=-1", "!ACCEPT!12=-1", "lot=-1;=3");
+        for (int at = 0; at < stored.size(); at++) {
+            execute(Sql.of(
+                    "INSERT INTO file_layout (layout, columns_chosen, used_at) VALUES (?)",
+                    List.of("layout-" + at, stored.get(at), Long.MAX_VALUE)));
+        }
+
+        migrate("V174__answers_about_columns.sql");
+
+        assertThat(texts("SELECT columns_chosen FROM file_layout ORDER BY layout"))
+                .map(ColumnChoices::parse)
+                .containsExactly(
+                        new ColumnChoices(
+                                Map.of("code", 0, "lot", -1),
+                                Set.of(3),
+                                Map.of(0, ColumnChoices.Answer.ACCEPT, 3, ColumnChoices.Answer.SKIP_ROWS)),
+                        new ColumnChoices(Map.of(), Set.of(), Map.of(12, ColumnChoices.Answer.ACCEPT)),
+                        new ColumnChoices(Map.of("lot", -1), Set.of(3)));
+    }
+
+    @Test
+    void notificationsLeadToThePresentPages() throws IOException {
+        for (String page : List.of("approvals.xhtml", "tiers.xhtml?id=7", "catalogue.xhtml", "jobs.xhtml")) {
+            execute(Sql.of(
+                    "INSERT INTO notice (account_id, kind, argument, link, told_at) VALUES ('', 'migrated', '', ?, ?)",
+                    "/console/" + page,
+                    TestApplication.running().clock().millis()));
+        }
+
+        migrate("V176__links_of_notifications.sql");
+
+        assertThat(texts("SELECT link FROM notice WHERE kind = 'migrated' ORDER BY id"))
+                .containsExactly(
+                        "/console/tasks.xhtml",
+                        "/console/partners.xhtml?id=7",
+                        "/console/products.xhtml",
+                        "/console/jobs.xhtml");
+    }
+
+    private static void migrate(String file) throws IOException {
+        List<String> statements =
+                List.of(Files.readString(MIGRATIONS.resolve(file)).split(";\n"));
+        TestApplication.running().the(Databases.class).of(BRAND.organisation.id(), session -> {
+            session.doWork(connection -> {
+                try (Statement statement = connection.createStatement()) {
+                    for (String one : statements) {
+                        statement.execute(one);
+                    }
+                }
+            });
+            return true;
+        });
+    }
+
+    private static void execute(Sql change) {
+        TestApplication.running().the(Databases.class).of(BRAND.organisation.id(), change::update);
+    }
+
+    private static List<String> texts(String query) {
+        return TestApplication.running().the(Databases.class).of(BRAND.organisation.id(), Sql.of(query)::texts);
+    }
+}
