@@ -21,11 +21,15 @@ import java.util.stream.Stream;
 /** The folder with what one released version left behind; the README beside it describes the files. */
 record Release(Path folder) {
     private static final String DATA = "data.tar.xz";
+
+    /** Its released jars have a panel, so an upgrade step deletes them, and the shipped pack takes over. */
+    private static final String WINE_PACK = "wine-pack.jar";
+
     private static final String FIRST = "1b4426f";
-    static final String NEWEST = "e7ee92f2";
+    static final String NEWEST = "a257c130";
 
     static List<String> older() {
-        return List.of(FIRST, "5b19794a", "ca2e72b4");
+        return List.of(FIRST, "5b19794a", "ca2e72b4", "e7ee92f2");
     }
 
     static Stream<String> all() {
@@ -69,12 +73,14 @@ record Release(Path folder) {
         for (Path pack : packs()) {
             Files.copy(pack, plugins.resolve(pack.getFileName()), StandardCopyOption.REPLACE_EXISTING);
         }
+        Files.deleteIfExists(plugins.resolve(WINE_PACK));
         return home;
     }
 
     List<Path> packs() throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.toString().endsWith("-pack.jar")).toList();
+            return files.filter(file -> file.toString().endsWith("-pack.jar") && !file.endsWith(WINE_PACK))
+                    .toList();
         }
     }
 

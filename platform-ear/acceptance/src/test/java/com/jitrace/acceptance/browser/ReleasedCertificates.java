@@ -7,6 +7,11 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.proof.CheckpointSigners;
+import com.jitrace.chain.proof.LooseJsonReader;
+import com.jitrace.chain.proof.PrintedItemLabel;
+import com.jitrace.chain.proof.VerdictProofVerifier;
 import com.microsoft.playwright.Browser;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -21,7 +26,7 @@ import java.util.zip.GZIPInputStream;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 
-/** A certificate that a release gave out, as PDF, credential and JWT. */
+/** A certificate that a release gave out, as PDF, credential and JWT, and the answers with proofs that consumers saved. */
 record ReleasedCertificates(Caller anybody, Path folder, JsonObject owners) {
     private static final String VERIFY = """
             async ([file, pinned]) => {
@@ -37,7 +42,10 @@ record ReleasedCertificates(Caller anybody, Path folder, JsonObject owners) {
             }
             // the address in the QR code of the paper
             isOfThePresentOwner(reader.open("/m/#check/" + code(fact("item")) + "/" + fact("certificate")));
-            theVerifierAcceptsTheProofInThePdf(reader);
+            bothCheckersAccept(proofInThePdf(), reader);
+            if (owners.has("savedAnswers")) {
+                rows(owners, "savedAnswers").forEach(saved -> bothCheckersAccept(saved.toString(), reader));
+            }
         }
         isNeitherRevokedNorSuspended(Phone.json(Files.readString(file("credential"))));
         String payload = Files.readString(file("jwt")).split("\\.", -1)[1];
@@ -79,7 +87,7 @@ record ReleasedCertificates(Caller anybody, Path folder, JsonObject owners) {
         }
     }
 
-    private void theVerifierAcceptsTheProofInThePdf(Phone reader) throws IOException {
+    private String proofInThePdf() throws IOException {
         try (PDDocument pdf = Loader.loadPDF(file("pdf").toFile())) {
             byte[] proof = pdf.getDocumentCatalog()
                     .getNames()
@@ -87,9 +95,21 @@ record ReleasedCertificates(Caller anybody, Path folder, JsonObject owners) {
                     .getValue("proof.json")
                     .getEmbeddedFile()
                     .toByteArray();
-            String steps = (String) reader.page()
-                    .evaluate(VERIFY, List.of(new String(proof, StandardCharsets.UTF_8), text(owners, "chain")));
-            assertThat(steps.lines()).contains("ok signed", "ok genesis").allMatch(step -> step.startsWith("ok "));
+            return new String(proof, StandardCharsets.UTF_8);
         }
+    }
+
+    private void bothCheckersAccept(String saved, Phone reader) {
+        String steps = (String) reader.page().evaluate(VERIFY, List.of(saved, text(owners, "chain")));
+        assertThat(steps.lines())
+                .contains("ok signed", "ok genesis", "ok shown")
+                .allMatch(step -> step.startsWith("ok "));
+
+        CanonicalJson file = LooseJsonReader.read(saved.getBytes(StandardCharsets.UTF_8));
+        VerdictProofVerifier.Proved proved = VerdictProofVerifier.check(
+                CheckpointSigners.of(file).expecting(text(owners, "chain")),
+                LooseJsonReader.read(Phone.json(saved).get("answer").toString().getBytes(StandardCharsets.UTF_8)),
+                PrintedItemLabel.typed(file.optionalText("gtin").orElse(""), file.text("code")));
+        assertThat(proved.status()).isIn("released", "owned");
     }
 }

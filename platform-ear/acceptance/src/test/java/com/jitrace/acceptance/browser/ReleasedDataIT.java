@@ -23,11 +23,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The data folder of each released version must open completely, and what people hold from that version must work. The server's clock begins an
- * hour after the release stopped, so that no licence, key or link has ended, whatever today's date is.
+ * The data folder of each released version must open completely, and what people hold from that version must work. The server's clock begins
+ * shortly after the release stopped, so that no licence, key or link has ended, whatever today's date is.
  */
 class ReleasedDataIT {
     private static final Duration UPGRADED_AFTER = Duration.ofHours(1);
+
+    /** The link to an export lasts only half an hour. */
+    private static final Duration WITH_EXPORT_LINK_UPGRADED_AFTER = Duration.ofMinutes(10);
 
     @Test
     void theDataOfTheNewestReleaseOpenWhole() throws Exception {
@@ -50,9 +53,12 @@ class ReleasedDataIT {
         Release release = Release.named(name);
         JsonObject owners = release.owners().orElseThrow();
         Path home = release.unpack();
-        ShiftedClock clock = clockOf(home);
+        ShiftedClock clock = clockOf(home, owners.has("exportLink") ? WITH_EXPORT_LINK_UPGRADED_AFTER : UPGRADED_AFTER);
         try (ReleasedWebhook webhook = new ReleasedWebhook(owners)) {
             JsonObject contents = webhook.moveHere(home, release.contents());
+            if (hasFormat5(owners)) {
+                new ReleasedNames(owners).renameIn(contents);
+            }
             try (RunningPlatform platform = start(home, clock)) {
                 Caller anybody = new Caller(platform.url());
                 ReleasedAccounts accounts = new ReleasedAccounts(anybody, release, clock);
@@ -61,8 +67,9 @@ class ReleasedDataIT {
                 assertAll(
                         () -> itsPacksRun(release, platform, anybody),
                         () -> answersAreTheSame(new ReleasedAnswers(anybody, contents), byRole),
+                        secrets::listTheGlnOfTheWaitingEvent,
                         accounts::aRecoveryCodeWorksOnce,
-                        () -> ownersKeepWhatTheyHold(release, anybody, clock),
+                        () -> ownersKeepWhatTheyHold(release, owners, anybody, clock),
                         () -> webhook.signsWithItsSecret(byRole),
                         secrets::thePassportKeyOpensItsField,
                         secrets::aTapCountsOnce,
@@ -70,11 +77,50 @@ class ReleasedDataIT {
                         secrets::theRouteSellsForItsSecret,
                         () -> secrets.thePartnerOfATierSignsIn(accounts),
                         () -> whatCameWithRelease04Works(secrets),
-                        () -> new RecordedCalls(anybody, byRole).getTheirAnswersAgain(name),
+                        () -> programsOfTheNewestReleaseWork(name, new RecordedCalls(anybody, byRole)),
+                        () -> whatCameWithFormat5Works(secrets, accounts),
                         new ReleasedOwners(anybody, owners)::hiddenCodesAreAccepted,
                         () -> theWinePackChecksAProduct(byRole));
             }
         }
+        if (hasFormat5(owners)) {
+            new ReleasedNames(owners).theRowsHaveTheNewNames(home);
+        }
+    }
+
+    private static boolean hasFormat5(JsonObject owners) {
+        return owners.has("openedBottles");
+    }
+
+    /** The data of all releases must open, but only the newest release's manual binds the interface. */
+    private static void programsOfTheNewestReleaseWork(String name, RecordedCalls calls) throws IOException {
+        if (name.equals(Release.NEWEST)) {
+            calls.getTheirAnswersAgain(name);
+        }
+    }
+
+    private static void whatCameWithFormat5Works(ReleasedSecrets secrets, ReleasedAccounts accounts) {
+        JsonObject owners = secrets.owners();
+        if (!hasFormat5(owners)) {
+            return;
+        }
+        Caller brand = Objects.requireNonNull(secrets.byRole().get("brand-admin"));
+        ReleasedNames names = new ReleasedNames(owners);
+        ReleasedLinks links = new ReleasedLinks(secrets.anybody(), secrets.byRole(), owners);
+        ReleasedBrandRecords records = new ReleasedBrandRecords(secrets.anybody(), brand, owners);
+        assertAll(
+                () -> names.refillAlertsHaveTheirKindAlsoInEvents(brand),
+                () -> names.theChatAndTheDesignAreListed(brand),
+                links::theExportLinkGivesItsFile,
+                links::theSuppliersLinkShowsItsOrder,
+                links::theDealersLinkInvitesItsDealer,
+                () -> links.aPasswordIsChosenOnce("staffInvitation", accounts),
+                () -> links.aPasswordIsChosenOnce("passwordLink", accounts),
+                records::openedBottlesKnowTheirOpeners,
+                records::ownRulesStopUntestedGoods,
+                records::thePageShowsOnlyTheChosenFields,
+                records::listedDealersHaveTheirTerritories,
+                records::thePrintedLotAndTheHoldAreKept);
     }
 
     private static void whatCameWithRelease04Works(ReleasedSecrets secrets) {
@@ -83,39 +129,45 @@ class ReleasedDataIT {
                     secrets::adoptedSerialsHaveTheirStates,
                     secrets::theDriversLinkTakesAPosition,
                     secrets::theHiddenCodeGivesTheSameVoucher,
-                    secrets::theWaitingEventMovesItsGoodsWhenItsGlnIsListed);
+                    secrets::theWaitingEventHasMovedItsGoods);
         }
     }
 
     private static void openWithoutSecrets(String name) throws Exception {
         Release release = Release.named(name);
         Path home = release.unpack();
-        ShiftedClock clock = clockOf(home);
+        ShiftedClock clock = clockOf(home, UPGRADED_AFTER);
         try (RunningPlatform platform = start(home, clock)) {
             Caller anybody = new Caller(platform.url());
             ReleasedAccounts accounts = new ReleasedAccounts(anybody, release, clock);
             Map<String, Caller> byRole = accounts.signInWithPasswordsAndKeys();
             itsPacksRun(release, platform, anybody);
-            assertThat(anybody.get("/packs/wine/panel.css").statusCode()).isEqualTo(200);
             answersAreTheSame(new ReleasedAnswers(anybody, release.contents()), byRole);
-            // the first release had no owners and no second factors, and no calls were recorded from it
+            // the first release had no owners and no second factors
             if (release.owners().isPresent()) {
                 accounts.aRecoveryCodeWorksOnce();
-                ownersKeepWhatTheyHold(release, anybody, clock);
-                new RecordedCalls(anybody, byRole).getTheirAnswersAgain(name);
+                ownersKeepWhatTheyHold(release, release.owners().get(), anybody, clock);
             }
             theWinePackChecksAProduct(byRole);
         }
     }
 
-    private static ShiftedClock clockOf(Path home) throws IOException {
-        return ShiftedClock.startingAt(Release.stoppedAt(home).plus(UPGRADED_AFTER));
+    private static ShiftedClock clockOf(Path home, Duration pause) throws IOException {
+        return ShiftedClock.startingAt(Release.stoppedAt(home).plus(pause));
     }
 
     private static RunningPlatform start(Path home, ShiftedClock clock) throws IOException {
         Path application = clock.copyOf(Release.settings(home).application().war());
         try {
-            return Running.start(home, Map.of("JITRACE_DEMO", "true", "JITRACE_WAR", application.toString()));
+            return Running.start(
+                    home,
+                    Map.of(
+                            "JITRACE_DEMO",
+                            "true",
+                            "JITRACE_CHAIN_CLOSED",
+                            "false",
+                            "JITRACE_WAR",
+                            application.toString()));
         } finally {
             DataFolder.delete(application);
         }
@@ -123,7 +175,8 @@ class ReleasedDataIT {
 
     private static void itsPacksRun(Release release, RunningPlatform platform, Caller anybody) throws IOException {
         assertThat(platform.packs().refused()).isEmpty();
-        assertThat(release.packs()).isNotEmpty().allSatisfy(jar -> {
+        assertThat(platform.packs().accepted()).extracting(Accepted::id).contains("wine");
+        for (Path jar : release.packs()) {
             String id = jar.getFileName().toString().replace("-pack.jar", "");
             assertThat(platform.packs().accepted())
                     .filteredOn(pack -> pack.id().equals(id))
@@ -131,7 +184,7 @@ class ReleasedDataIT {
                     .as("the pack as the release built it")
                     .containsExactly(Hash.over(Files.readAllBytes(jar)).hex());
             assertThat(anybody.json("/health/ready").toString()).contains("\"" + id + "\":");
-        });
+        }
     }
 
     /** Comes before the steps that change what was recorded. */
@@ -152,8 +205,8 @@ class ReleasedDataIT {
                 .isEqualTo(202);
     }
 
-    private static void ownersKeepWhatTheyHold(Release release, Caller anybody, ShiftedClock clock) throws IOException {
-        JsonObject owners = release.owners().orElseThrow();
+    private static void ownersKeepWhatTheyHold(Release release, JsonObject owners, Caller anybody, ShiftedClock clock)
+            throws IOException {
         ReleasedOwners records = new ReleasedOwners(anybody, owners);
         records.itemsHaveTheirOwners();
         records.proofLinksAnswer();

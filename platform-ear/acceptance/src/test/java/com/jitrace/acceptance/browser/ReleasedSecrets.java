@@ -100,7 +100,11 @@ record ReleasedSecrets(Caller anybody, Map<String, Caller> byRole, JsonObject ow
                 .contains(text(voucher, "voucher"));
     }
 
-    void theWaitingEventMovesItsGoodsWhenItsGlnIsListed() {
+    /** Call it early: each block brings a try of the event, and the pauses grow to minutes after a few. */
+    void listTheGlnOfTheWaitingEvent() {
+        if (!owners.has("waitingEvent")) {
+            return;
+        }
         JsonObject event = owners.getAsJsonObject("waitingEvent");
         Caller brand = Objects.requireNonNull(byRole.get(text(event, "role")));
         String capture = "/epcis/capture/" + text(event, "capture");
@@ -115,14 +119,20 @@ record ReleasedSecrets(Caller anybody, Map<String, Caller> byRole, JsonObject ow
                 "{\"name\":\"Harbour\",\"kind\":\"WAREHOUSE\",\"region\":\"DE-HH\",\"gln\":\"%s\",\"partner\":\"%s\"}"
                         .formatted(text(event, "gln"), partner);
 
-        String answer =
-                brand.call("POST", "/api/v1/sites", "application/json", site).body();
+        HttpResponse<String> answer = brand.call("POST", "/api/v1/sites", "application/json", site);
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+    }
+
+    void theWaitingEventHasMovedItsGoods() {
+        JsonObject event = owners.getAsJsonObject("waitingEvent");
+        Caller brand = Objects.requireNonNull(byRole.get(text(event, "role")));
+        String capture = "/epcis/capture/" + text(event, "capture");
 
         assertThat(DeadlinePoller.await(
                         Duration.ofSeconds(60),
                         () -> text(brand.json(capture).getAsJsonObject(), "waiting")
                                 .equals("0")))
-                .as(answer)
+                .as(capture)
                 .isTrue();
         assertThat(text(brand.json(capture).getAsJsonObject(), "moved")).isNotEqualTo("0");
     }

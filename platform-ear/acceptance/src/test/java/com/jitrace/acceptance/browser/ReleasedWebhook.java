@@ -17,6 +17,7 @@ import java.security.GeneralSecurityException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Objects;
@@ -26,11 +27,15 @@ import javax.crypto.spec.SecretKeySpec;
 
 /** The receiver of a release's webhook. The port that the data name may belong to another program here, so the webhook is moved before the start. */
 final class ReleasedWebhook implements AutoCloseable {
+    private static final Instant CHAT_PAUSED_UNTIL = Instant.parse("2100-01-01T00:00:00Z");
+
     private final TestReceiver receiver = new TestReceiver();
     private final JsonObject webhook;
+    private final boolean hasChat;
 
     ReleasedWebhook(JsonObject owners) {
         webhook = owners.getAsJsonObject("webhook");
+        hasChat = owners.has("chatWebhook");
     }
 
     /** Changes the address in the stopped data, and returns the recorded answers with the same change. */
@@ -42,7 +47,13 @@ final class ReleasedWebhook implements AutoCloseable {
                 Statement statement = connection.createStatement()) {
             for (String schema : JdbcStatements.texts(
                     connection, "SELECT table_schema FROM information_schema.tables WHERE table_name = 'webhook'")) {
-                statement.executeUpdate("UPDATE " + schema + ".webhook SET url = '" + receiver.url() + "'");
+                statement.executeUpdate("UPDATE %s.webhook SET url = '%s' WHERE id = '%s'"
+                        .formatted(schema, receiver.url(), text(webhook, "id")));
+                if (hasChat) {
+                    // a chat's address is encrypted and cannot be moved, so the chat is paused for good
+                    statement.executeUpdate("UPDATE %s.webhook SET paused_until = %d WHERE chat_format <> ''"
+                            .formatted(schema, CHAT_PAUSED_UNTIL.toEpochMilli()));
+                }
             }
         }
         return Phone.json(contents.toString().replace(text(webhook, "url"), receiver.url()));
