@@ -109,7 +109,7 @@ class WineRulesTest {
                 .asString()
                 .contains("labelled for CN", "DE");
         assertThat(platform.language(Locale.SIMPLIFIED_CHINESE).labelLines()).contains("过量饮酒有害健康");
-        assertThat(platform.sections()).contains("# 关于这瓶酒", "酒精度: 52\u00a0% vol", "白酒香型: 浓香型", "水、高粱、小麦");
+        assertThat(platform.sections()).contains("# 关于这瓶酒", "酒精度: 52 % vol", "白酒香型: 浓香型", "水、高粱、小麦");
     }
 
     @Test
