@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.grantor.AccessGrantorValidityQueries;
 import com.jitrace.app.organisation.job.Job;
@@ -23,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** Lets users of the brand download exported codes. Each download needs a link that works once and for a short time, and is recorded. */
+/** Lets the two people who requested and approved an export download its codes. Each download needs a link that works once and for a short time, and is recorded. */
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class CodeDownloadService {
@@ -43,7 +44,7 @@ public class CodeDownloadService {
     private static final int TOKEN_BYTES = 32;
     private static final Set<Role> LINK_MAKERS = Set.of(Role.BRAND_ADMIN, Role.BRAND_USER);
 
-    public sealed interface Linking permits Linked, TooMany, NoExport {}
+    public sealed interface Linking permits Linked, TooMany, NotItsReader, NoExport {}
 
     /**
      * A link. The token cannot be shown again.
@@ -56,6 +57,9 @@ public class CodeDownloadService {
     /** This export has used all its links; the codes must be requested again. */
     public record TooMany() implements Linking {}
 
+    /** The user neither requested nor approved this export. */
+    public record NotItsReader() implements Linking {}
+
     /** The brand has no such export, its file is not written yet, or the file was deleted because of its age. */
     public record NoExport() implements Linking {}
 
@@ -66,6 +70,7 @@ public class CodeDownloadService {
     private final RandomGenerator random;
     private final CodeDownloadRepository codeDownloadRepository;
     private final JobRepository jobRepository;
+    private final ApprovalService approvalService;
 
     @Inject
     CodeDownloadService(
@@ -75,7 +80,8 @@ public class CodeDownloadService {
             AccessGrantorValidityQueries accessGrantorValidityQueries,
             RandomGenerator random,
             CodeDownloadRepository codeDownloadRepository,
-            JobRepository jobRepository) {
+            JobRepository jobRepository,
+            ApprovalService approvalService) {
         this.accessGrantorValidityQueries = accessGrantorValidityQueries;
         this.unitOfWork = unitOfWork;
         this.log = log;
@@ -83,6 +89,7 @@ public class CodeDownloadService {
         this.random = random;
         this.codeDownloadRepository = codeDownloadRepository;
         this.jobRepository = jobRepository;
+        this.approvalService = approvalService;
     }
 
     public List<Job> exports() {
@@ -96,6 +103,8 @@ public class CodeDownloadService {
         RequestOrigin.requireRecentFactor();
         if (fileOf(job).isEmpty()) {
             return new NoExport();
+        } else if (!isReaderOf(job)) {
+            return new NotItsReader();
         }
         SignedInUser who = unitOfWork.user();
         AccessGrantor maker = accessGrantorValidityQueries.ofLink(who);
@@ -114,14 +123,15 @@ public class CodeDownloadService {
         });
     }
 
-    /** The file of a link, which cannot be used again; empty when the link was used, has expired, has ended with its account or does not exist. */
+    /** The file of a link, which cannot be used again; empty when the link was used, has expired, has ended with its account, is not for this user or does not exist. */
     public Optional<JobService.Readable> fetch(String token) {
         SignedInUser who = unitOfWork.user();
         String hash = hash(token);
         Optional<String> job = unitOfWork
                 .inDatabaseOf(who.organisation(), () -> codeDownloadRepository.findCodeLink(hash))
                 .filter(link -> accessGrantorValidityQueries.holdsLink(link.maker(), LINK_MAKERS))
-                .map(CodeDownloadLink::jobId);
+                .map(CodeDownloadLink::jobId)
+                .filter(this::isReaderOf);
         Optional<JobService.Readable> file = job.flatMap(this::fileOf);
         return file.filter(readable -> unitOfWork.inDatabaseOf(who.organisation(), () -> {
             CodeDownloadLink link = codeDownloadRepository.lockCodeLink(hash).orElseThrow();
@@ -146,6 +156,10 @@ public class CodeDownloadService {
     /** The same after the first {@code offset}. */
     public List<CodeDownload> downloads(int offset) {
         return unitOfWork.inTransaction(() -> codeDownloadRepository.list(offset, ROWS_MAX));
+    }
+
+    private boolean isReaderOf(String job) {
+        return approvalService.hasTakenPart("job:" + job);
     }
 
     private Optional<JobService.Readable> fileOf(String job) {

@@ -55,4 +55,13 @@ class ApprovalRequestRepository {
                 .setMaxResults(rowsMax)
                 .list();
     }
+
+    boolean isAskedOrApprovedBy(String outcome, String accountId) {
+        return Sql.of(
+                                "SELECT EXISTS (SELECT 1 FROM approval_request WHERE outcome = ? AND ? IN (asked_by, decided_by))",
+                                outcome,
+                                accountId)
+                        .number(session)
+                == 1;
+    }
 }

@@ -69,6 +69,12 @@ public class ApprovalService {
         this.approvalRequestRepository = approvalRequestRepository;
     }
 
+    /** Whether the signed-in user made or approved the request that had this outcome. */
+    public boolean hasTakenPart(String outcome) {
+        return unitOfWork.readOnly(() -> approvalRequestRepository.isAskedOrApprovedBy(
+                outcome, unitOfWork.user().accountId()));
+    }
+
     /** Stores a request of the signed-in user, in the caller's transaction on the organisation's database. */
     public ApprovalRequest ask(ApprovalRequestContent question) {
         ApprovalHandler handler = handler(question.kind());

@@ -49,7 +49,7 @@ class CodeExportsIT {
 
     @Test
     void aListNeedsASecondPersonIsFetchedOnceAndIsLogged() throws NoSuchAlgorithmException {
-        String approval = ask(BRAND.admin, WINE.items(0, 9).and("format", "csv"));
+        String approval = ask(BRAND.admin, export(0, 9, "csv"));
         assertThat(TestBrand.decide(BRAND.admin, approval).expect(403).text()).contains("OWN_REQUEST");
         String job = BRAND.approve(approval);
         JsonObject result = BRAND.admin.read("jobs/" + job).getJsonObject("result");
@@ -72,7 +72,7 @@ class CodeExportsIT {
     @Test
     void aLinkEndsWhenItsAccountIsDisabled() {
         SignedInUser leaver = BRAND.organisation.anotherPerson(Role.BRAND_USER);
-        String job = BRAND.approve(ask(BRAND.admin, WINE.items(20, 21).and("format", "csv")));
+        String job = BRAND.approve(ask(ApiClient.of(leaver), export(20, 21, "csv")));
         String link = ApiClient.of(leaver)
                 .post("exports/" + job + "/links", Body.EMPTY)
                 .expect(201)
@@ -80,14 +80,28 @@ class CodeExportsIT {
                 .getString("href");
         BRAND.admin.send("POST", "people/" + leaver.accountId() + "/disablings").expect(204);
 
-        BRAND.admin.get(link).expect(404);
-        BRAND.admin.get(link(job)).expect(200);
+        BRAND.secondAdmin.get(link).expect(404);
+        BRAND.secondAdmin
+                .get(BRAND.secondAdmin
+                        .post("exports/" + job + "/links", Body.EMPTY)
+                        .object()
+                        .getString("href"))
+                .expect(200);
+    }
+
+    @Test
+    void aColleagueWhoNeitherAskedNorApprovedGetsNoCodes() {
+        String job = BRAND.approve(ask(BRAND.admin, export(22, 23, "csv")));
+        String link = link(job);
+
+        BRAND.user.post("exports/" + job + "/links", Body.EMPTY).expect(403);
+        BRAND.user.get(link).expect(404);
+        BRAND.admin.get(link).expect(200);
     }
 
     @Test
     void aPrinterGetsNoHiddenCodes() {
-        List<String> lines =
-                download(WINE.items(3, 4).and("format", "print")).text().lines().toList();
+        List<String> lines = download(export(3, 4, "print")).text().lines().toList();
         assertThat(lines).hasSize(3).first().isEqualTo("item,gtin,serial,digital_link");
         assertThat(lines.get(1).split(",", -1)).hasSize(4).startsWith("3");
     }
@@ -96,7 +110,7 @@ class CodeExportsIT {
     void theLabelsScanAndResolve(@TempDir Path folder) throws IOException, InterruptedException {
         BRAND.admin.post(EXPORTS, WINE.all().and("format", "svg")).expect(422);
         int first = CODES - TestSize.of("codes.labels", 20, 3);
-        byte[] zip = download(WINE.items(first, CODES - 1).and("format", "svg")).bytes();
+        byte[] zip = download(export(first, CODES - 1, "svg")).bytes();
         List<String> scanned = new ArrayList<>();
         try (ZipFile labels =
                 new ZipFile(Files.write(folder.resolve("labels.zip"), zip).toFile())) {
@@ -120,7 +134,7 @@ class CodeExportsIT {
 
     @Test
     void twoWhoDecideAtTheSameMomentStartOneJob() throws Exception {
-        String approval = ask(BRAND.user, WINE.items(10, 19).and("format", "csv"));
+        String approval = ask(BRAND.user, export(10, 19, "csv"));
         int before = BRAND.user.list("exports").size();
         assertThat(AtOnce.each(
                         List.of(BRAND.admin, BRAND.secondAdmin),
@@ -128,6 +142,10 @@ class CodeExportsIT {
                 .containsExactlyInAnyOrder(200, 409);
         assertThat(BRAND.user.list("exports")).hasSize(before + 1);
         TestBrand.decide(BRAND.user, approval).expect(403);
+    }
+
+    private static Body export(int first, int last, String format) {
+        return Body.of("format", format).and("first", first).and("last", last);
     }
 
     private static String ask(ApiClient person, Body export) {

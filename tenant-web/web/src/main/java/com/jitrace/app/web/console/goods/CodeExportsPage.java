@@ -68,15 +68,19 @@ public class CodeExportsPage {
 
     /** Creates a link, which is shown only in this answer. */
     public @Nullable String makeLink(String job) {
-        CodeDownloadService.Linking outcome = codeDownloadService.link(job);
-        if (outcome instanceof CodeDownloadService.Linked made) {
-            link = "/api/v1/exports/links/" + made.token();
+        return switch (codeDownloadService.link(job)) {
+            case CodeDownloadService.Linked made -> {
+                link = "/api/v1/exports/links/" + made.token();
+                yield null;
+            }
+            case CodeDownloadService.TooMany used -> refuse("export.too-many-links");
+            case CodeDownloadService.NotItsReader other -> refuse("export.not-its-reader");
+            case CodeDownloadService.NoExport gone -> refuse("export.gone");
+        };
+    }
 
-            return null;
-        }
-        return consolePageContext.refuse(consolePageContext.say(
-                outcome instanceof CodeDownloadService.TooMany ? "export.too-many-links" : "export.gone",
-                CodeDownloadService.LINKS_MAX));
+    private @Nullable String refuse(String key) {
+        return consolePageContext.refuse(consolePageContext.say(key, CodeDownloadService.LINKS_MAX));
     }
 
     /** The link that was just made, or "". */

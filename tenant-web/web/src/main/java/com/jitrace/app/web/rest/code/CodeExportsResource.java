@@ -4,6 +4,8 @@ import com.jitrace.app.goods.code.CodeDownloadService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.FileDownloads;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
@@ -85,7 +87,8 @@ public class CodeExportsResource {
     @Operation(
             operationId = "createExportLink",
             summary = "Make a link to an export",
-            description = "It works once, and for half an hour.")
+            description =
+                    "It works once, for half an hour, and only for the people who requested and approved the export.")
     @APIResponseSchema(value = ExportLink.class, responseCode = "201")
     public Response link(@PathParam("job") String job) {
         CodeDownloadService.Linking outcome = codeDownloadService.link(job);
@@ -100,6 +103,12 @@ public class CodeExportsResource {
                     "TOO_MANY_LINKS",
                     "No more links",
                     "An export has " + CodeDownloadService.LINKS_MAX + " links. Ask for the codes again."));
+        } else if (outcome instanceof CodeDownloadService.NotItsReader) {
+            return RestExceptionMapper.response(new Problem(
+                    403,
+                    "FORBIDDEN",
+                    "Not your export",
+                    Texts.in(Language.ENGLISH).say("export.not-its-reader")));
         }
         throw RequestValidation.notFound();
     }
