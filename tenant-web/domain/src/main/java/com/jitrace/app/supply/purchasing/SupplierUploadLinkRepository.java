@@ -2,6 +2,7 @@ package com.jitrace.app.supply.purchasing;
 
 import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.grantor.AccessGrantorColumnQueries;
+import com.jitrace.app.organisation.tenancy.RestoredLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -11,7 +12,7 @@ import org.hibernate.Session;
 
 /** The links of orders, in the manufacturer's open database. */
 @Dependent
-public class SupplierUploadLinkRepository {
+public class SupplierUploadLinkRepository implements RestoredLinkOwner {
     record StoredLink(
             String partyId, String productId, String number, String accountId, int generation, String keyLine) {
         PartOrder.Key key() {
@@ -57,5 +58,10 @@ public class SupplierUploadLinkRepository {
                                 uploadsMax)
                         .update(session)
                 > 0;
+    }
+
+    @Override
+    public void endAfterRestore(long now) {
+        Sql.of("DELETE FROM part_order_link").execute(session);
     }
 }

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.RestoredLinkOwner;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.Reply;
 import com.jitrace.app.web.testing.SampleFiles;
 import com.jitrace.app.web.testing.TestBrand;
+import jakarta.enterprise.inject.spi.CDI;
 import jakarta.json.JsonObject;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -62,6 +65,21 @@ class OrderLinksIT {
                 .contains(foundry.name(), "LINK", "Certificate of conformity");
         assertThat(BRAND.user.get("notices").text()).contains("part.sheet-received");
         send(link, "L-2,H1,12,").expect(404);
+    }
+
+    @Test
+    void aRestoreEndsTheLink() {
+        String link = link(BRAND.user);
+        ApiClient.VISITOR.get(link).expect(200);
+
+        APPLICATION.the(Databases.class).inTransaction(BRAND.organisation.id(), () -> {
+            CDI.current()
+                    .select(RestoredLinkOwner.class)
+                    .forEach(links -> links.endAfterRestore(APPLICATION.clock().millis()));
+            return true;
+        });
+
+        ApiClient.VISITOR.get(link).expect(404);
     }
 
     @Test
