@@ -49,7 +49,11 @@ public record Nginx(Process process, int port) implements AutoCloseable {
               %2$s
             }
             """.formatted(
-                        folder, server, System.getProperty("user.name"), modules, stream));
+                        folder,
+                        server.replace("/var/log/nginx", folder.toString()),
+                        System.getProperty("user.name"),
+                        modules,
+                        stream));
         Path program = DebianPackage.program("nginx", "nginx-light");
         Process process = new ProcessBuilder(
                         program.toString(),

@@ -46,6 +46,11 @@ class OperatorJourneyIT {
         ProxyWalk.theHostArrivesWithItsPort(folder);
     }
 
+    @Test
+    void theProxyOfTheManualLogsNoSecret(@TempDir Path folder) throws IOException {
+        ProxyWalk.noSecretReachesTheLogs(folder);
+    }
+
     @Tag("deep-app")
     @Test
     void anOperatorLooksAfterACustomer() throws IOException {

@@ -11,7 +11,9 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.IntFunction;
 
 /** Visitors of a public installation with addresses of their own. Each check uses another part of the net, because the limits are for such parts. */
@@ -84,6 +86,32 @@ final class ProxyWalk {
     }
 
     /** Another part of the net in each attempt. */
+    /** With the server down, nginx writes both of its logs. */
+    static void noSecretReachesTheLogs(Path folder) throws IOException {
+        List<String> addresses = List.of(
+                "/console/join.xhtml?token=planted",
+                "/h/planted",
+                "/H/planted",
+                "/supplier-sheet/planted",
+                "/api/v1/exports/links/planted",
+                "/verify?code=planted");
+        try (TlsProxy proxy = TlsProxy.start(folder, "localhost", "http://127.0.0.1:" + Nginx.freePort())) {
+            for (String address : addresses) {
+                try (Socket visitor = proxy.visit("127.0.0.1")) {
+                    visitor.getOutputStream()
+                            .write(("GET " + address + " HTTP/1.0\r\nReferer: https://localhost" + address + "\r\n\r\n")
+                                    .getBytes(StandardCharsets.US_ASCII));
+                    assertThat(new String(visitor.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
+                            .startsWith("HTTP/1.1 502");
+                }
+            }
+        }
+        assertThat(Files.readAllLines(folder.resolve("access.log")))
+                .hasSameSizeAs(addresses)
+                .noneMatch(line -> line.contains("planted"));
+        assertThat(Files.readString(folder.resolve("error.log"))).doesNotContain("planted");
+    }
+
     private static String forged(int attempt) {
         String address = "198.51." + attempt + ".7";
         return "X-Forwarded-For: " + address + "\r\nForwarded: for=" + address + "\r\n";
