@@ -193,6 +193,7 @@ class CopyCommandsIT {
         String ports = Files.readString(home.resolve("chain/network.json"));
         assertThat(run("renew", home)).as(refusal).isZero();
         assertThat(homes)
+                .isNotEmpty()
                 .allSatisfy(
                         one -> assertThat(one.resolve("chain/epochs/1.json")).exists());
         assertThat(Files.readString(home.resolve("chain/network.json"))).isNotEqualTo(ports);

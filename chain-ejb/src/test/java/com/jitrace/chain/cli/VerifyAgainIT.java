@@ -75,7 +75,7 @@ class VerifyAgainIT {
                     new ChainVerification(new Counting(grown, asked), workplace, VerificationProgress.silent()).run();
             assertThat(result).isInstanceOf(ChainVerification.Sound.class);
             assertThat(((ChainVerification.Sound) result).state()).isTrue();
-            assertThat(asked).allMatch(height -> height >= before);
+            assertThat(asked).isNotEmpty().allMatch(height -> height >= before);
         }
     }
 

@@ -342,7 +342,9 @@ final class Four implements AutoCloseable {
             for (Member member : members) {
                 heads.add(member.head());
             }
-            assertThat(heads).allSatisfy(head -> assertThat(head.haltReason()).isEqualTo("-"));
+            assertThat(heads)
+                    .isNotEmpty()
+                    .allSatisfy(head -> assertThat(head.haltReason()).isEqualTo("-"));
             return heads.size() == 1;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

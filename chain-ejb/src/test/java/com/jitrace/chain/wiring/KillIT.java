@@ -85,7 +85,7 @@ class KillIT {
         StateProof proof = node.state("operators");
         replay(node, BlockHeader.parse(proof.blockProof().leaf()).height());
         sameState(proof);
-        assertThat(found.values()).allMatch(times -> times == 1);
+        assertThat(found.values()).isNotEmpty().allMatch(times -> times == 1);
         acknowledged.forEach((batchId, index) -> {
             assertThat(found).containsKey(batchId);
             assertThat(((BatchOutcome.Final) node.outcome(batchId)).firstIndex())

@@ -163,7 +163,7 @@ class BesideIT {
         beside.awaitAllEqual();
         assertEachIsThereOnce(accepted);
         List<String> verified = beside.verifyEach();
-        assertThat(verified).allSatisfy(said -> assertThat(said).contains("sound: "));
+        assertThat(verified).isNotEmpty().allSatisfy(said -> assertThat(said).contains("sound: "));
         assertThat(verified.stream().map(said -> said.lines().findFirst().orElse("")))
                 .containsOnly("chain " + beside.network(1).get("chainId").getAsString());
         for (int number = 2; number <= 4; number++) {
@@ -286,7 +286,9 @@ class BesideIT {
                                 + operator.page().getByTestId("standstill").count()
                         == 0;
             });
-            assertThat(beside.verifyEach()).allSatisfy(said -> assertThat(said).contains("sound: "));
+            assertThat(beside.verifyEach())
+                    .isNotEmpty()
+                    .allSatisfy(said -> assertThat(said).contains("sound: "));
         }
     }
 

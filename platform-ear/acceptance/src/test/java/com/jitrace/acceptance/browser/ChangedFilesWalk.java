@@ -74,6 +74,7 @@ final class ChangedFilesWalk {
                     .toList()) {
                 assertThat(checkers.check(arguments))
                         .as("unchanged: %s", arguments)
+                        .isNotEmpty()
                         .allMatch(one -> one.exit() == 0);
             }
             for (int number = 0; number < CHANGES; number++) {

@@ -113,7 +113,7 @@ record ExportedSiteWalk(FreshBrand site, Path folder) {
             aLostScriptIsNoWrongProof(phone.newPage(), origin);
             aHiddenSaleIsNoticed(page, origin, chain);
             aChangedPassportIsNoticed(page, origin);
-            assertThat(requests).as("the operator is not asked").allMatch(url -> url.startsWith(origin));
+            assertThat(requests).as("the operator is not asked").isNotEmpty().allMatch(url -> url.startsWith(origin));
         }
     }
 

@@ -74,6 +74,7 @@ record ReleasedSecrets(Caller anybody, Map<String, Caller> byRole, JsonObject ow
 
     void adoptedSerialsHaveTheirStates() {
         assertThat(rows(owners, "adoptedSerials"))
+                .isNotEmpty()
                 .allSatisfy(serial -> assertThat(text(
                                 anybody.json(text(serial, "path") + "?format=json")
                                         .getAsJsonObject(),

@@ -140,7 +140,7 @@ class SmallHeapIT {
             System.out.println("small-heap: 384 MB of heap, " + work.size() + " heavy requests at once: " + statuses
                     + "; " + millis.size() + " verdicts beside them, median " + millis.get(millis.size() / 2)
                     + " ms");
-            assertThat(statuses.keySet()).as("answers").allMatch(status -> status < 500 || status == 503);
+            assertThat(statuses.keySet()).as("answers").isNotEmpty().allMatch(status -> status < 500 || status == 503);
             moreFilesThanTheHeapHolds(site, key, clients);
             assertThat(site.started().server().process().alive()).isTrue();
             // in .ci/deep other tests share the machine

@@ -69,6 +69,7 @@ class AreaHierarchyTest {
         assertThat(large).hasSizeGreaterThan(20_000);
         assertThat(large)
                 .filteredOn(city -> !Regions.known(city.get(1) + "-" + city.get(2)))
+                .isNotEmpty()
                 .allMatch(city -> Regions.of(city.get(1), Language.ENGLISH).isEmpty());
     }
 }

@@ -72,7 +72,7 @@ class PlacesTest {
                     .flatMap(country -> country.regions().stream())
                     .toList();
             assertThat(all).hasSizeGreaterThan(5_000);
-            assertThat(all).allSatisfy(choice -> {
+            assertThat(all).isNotEmpty().allSatisfy(choice -> {
                 assertThat(EventPlace.of(choice.code()).region()).isEqualTo(choice.code());
                 assertThat(choice.name()).isNotBlank();
             });

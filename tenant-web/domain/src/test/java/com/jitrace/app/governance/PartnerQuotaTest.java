@@ -102,6 +102,7 @@ class PartnerQuotaTest {
                                             application
                                                     .the(PartnerInvitationService.class)
                                                     .inviteKnown(reference))))
+                    .isNotEmpty()
                     .allSatisfy(outcome -> assertThat(outcome.toString()).contains("partners.too-many"));
         } finally {
             withoutForeignKeys(Sql.of("DELETE FROM partner_request WHERE created_by = 'quota'"));

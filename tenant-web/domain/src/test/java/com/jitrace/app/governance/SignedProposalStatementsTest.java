@@ -25,7 +25,7 @@ class SignedProposalStatementsTest {
         assertThat(one.enough()).isFalse();
         SignedProposalStatements two = one.with("op1", signatures(1, statements));
         assertThat(two.enough()).isTrue();
-        assertThat(two.signed()).allMatch(signed -> operators(2, 3).approve(signed, CHAIN));
+        assertThat(two.signed()).isNotEmpty().allMatch(signed -> operators(2, 3).approve(signed, CHAIN));
         assertThat(one.signed()).noneMatch(signed -> operators(2, 3).approve(signed, CHAIN));
     }
 

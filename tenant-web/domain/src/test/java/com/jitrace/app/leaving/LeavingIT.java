@@ -132,6 +132,7 @@ class LeavingIT {
         assertThat(tables)
                 .filteredOn(table ->
                         !APPLICATION.the(TableCatalogue.class).exported().contains(table))
+                .isNotEmpty()
                 .allMatch(table -> table.matches(String.join("|", secrets, asFiles, derived, passing)));
     }
 

@@ -72,8 +72,9 @@ class PdfDocumentTest {
         LineBreaker lines = new LineBreaker(fonts, Locale.ENGLISH);
         String word = "W".repeat(2_000);
         assertThat(String.join("", lines.of(word, 480, 9.5f))).isEqualTo(word);
-        assertThat(lines.of(word, 480, 9.5f)).allMatch(line -> fonts.width(line, 9.5f) <= 480);
+        assertThat(lines.of(word, 480, 9.5f)).isNotEmpty().allMatch(line -> fonts.width(line, 9.5f) <= 480);
         assertThat(lines.of("一二三，四五。".repeat(60), 200, 9.5f))
+                .isNotEmpty()
                 .allMatch(line -> fonts.width(line, 9.5f) <= 200)
                 .noneMatch(line -> line.startsWith("，") || line.startsWith("。"));
         assertThat(lines.of("", 100, 10)).containsExactly("");

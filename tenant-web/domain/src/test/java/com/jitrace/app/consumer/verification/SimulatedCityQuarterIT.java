@@ -93,7 +93,7 @@ class SimulatedCityQuarterIT {
                 missed);
 
         assertThat(honestWarnings * 1_000L).isLessThanOrEqualTo(honest);
-        assertThat(causelessByMonth).allMatch(alerts -> alerts <= 5);
+        assertThat(causelessByMonth).isNotEmpty().allMatch(alerts -> alerts <= 5);
         assertThat(missed).hasSizeLessThanOrEqualTo(3);
     }
 

@@ -77,6 +77,7 @@ class LabelLayoutSearchTest {
         LabelItemData widest = new LabelItemData("WWWWW", 1_000_000, "W".repeat(20), "W".repeat(13));
         assertThat(Stream.concat(layout.common().stream(), layout.figures(widest, typesetter).stream()))
                 .as(design.toString())
+                .isNotEmpty()
                 .allMatch(figure -> label.contains(area(figure, typesetter)))
                 .allMatch(
                         figure -> figure instanceof LabelElement.Symbol || !quiet.intersects(area(figure, typesetter)));

@@ -160,6 +160,7 @@ class SaleBatcherTest {
         sell(all);
         assertThat(soldAlone).isEmpty();
         assertThat(all)
+                .isNotEmpty()
                 .allSatisfy(
                         sale -> assertThat(decisions(sale)).matches("\\[\\d+]").isEqualTo(storedAnswer(sale)));
     }
@@ -231,7 +232,7 @@ class SaleBatcherTest {
         List<CompletableFuture<RecordingResult>> results = new Crash(1, Set.of("SaleBatcher.together"))
                 .during(() -> start(UnaryOperator.identity(), sale(10), sale(11)));
 
-        assertThat(results).allMatch(CompletableFuture::isCompletedExceptionally);
+        assertThat(results).isNotEmpty().allMatch(CompletableFuture::isCompletedExceptionally);
         assertThat(soldAlone).isEmpty();
     }
 

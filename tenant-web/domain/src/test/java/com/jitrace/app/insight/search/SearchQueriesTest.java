@@ -62,6 +62,7 @@ class SearchQueriesTest {
     void aShopFindsOnlyWhatWasSentToIt() {
         List<String> texts = List.of("du mode", WINE.ref(), WINE.ref() + " 3", mistyped(WINE.code(2)));
         assertThat(texts)
+                .isNotEmpty()
                 .allMatch(text -> WINE.asShop(() -> SEARCHING.find(text)).isEmpty());
         WINE.ship(WINE.items(2, 2));
         assertThat(texts)

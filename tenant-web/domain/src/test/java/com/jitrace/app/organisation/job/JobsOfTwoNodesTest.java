@@ -70,7 +70,7 @@ class JobsOfTwoNodesTest {
         }
         threads.shutdown();
         assertThat(runs).hasSize(JOBS);
-        assertThat(runs.values()).allMatch(count -> count.get() == 1);
+        assertThat(runs.values()).isNotEmpty().allMatch(count -> count.get() == 1);
         assertThat(byOne.get()).isBetween(1, JOBS - 1);
         long doneOnce = DATABASES.of(
                 ORGANISATION,

@@ -82,6 +82,7 @@ class MailIT {
         assertThat(passwordLinkService.choose(last("wei@post.example").secret(), "a lamp beside seven rivers"))
                 .isInstanceOf(PasswordLinkService.Chosen.class);
         assertThat(inbox("wei@post.example"))
+                .isNotEmpty()
                 .allMatch(mail -> passwordLinkService.login(mail.secret()).isEmpty());
     }
 

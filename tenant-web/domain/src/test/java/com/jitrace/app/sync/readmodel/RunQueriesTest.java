@@ -52,6 +52,7 @@ class RunQueriesTest {
                     starts(runs, run -> !items.get(run.first(), run.last() + 1).isEmpty());
             List<Integer> unwanted = starts(runs, run -> run.first() == run.last() && !items.get(run.first()));
             assertThat(startsOfRunsAndParts(items))
+                    .isNotEmpty()
                     .allSatisfy(read -> assertThat(read).containsAll(wanted).doesNotContainAnyElementsOf(unwanted));
         }
     }

@@ -77,6 +77,7 @@ class PackersFilesIT extends TabletTrade {
         retryWaiting();
 
         assertThat(jobs)
+                .isNotEmpty()
                 .allSatisfy(
                         job -> assertThat(job.get().getJsonArray("warnings")).isEmpty());
         List<JsonObject> adoptions = BRAND.admin.list("adoptions").stream()
@@ -91,6 +92,7 @@ class PackersFilesIT extends TabletTrade {
                 .containsExactly("sold", "released", "released", "released", "released", "released", "sold", "sold");
         BRAND.approved("recalls", Body.of("lot", order).and("reason", "Glass").and("remedy", "Return it"));
         assertThat(serials)
+                .isNotEmpty()
                 .allSatisfy(serial -> assertThat(ApiClient.VISITOR
                                 .get("items/" + gtin + "/" + serial)
                                 .text())

@@ -248,7 +248,7 @@ class PartnershipsIT {
                         .getString("url"))
                 .limit(2)
                 .toList();
-        assertThat(links).doesNotHaveDuplicates().allMatch(link -> link.contains("#claim/"));
+        assertThat(links).doesNotHaveDuplicates().isNotEmpty().allMatch(link -> link.contains("#claim/"));
         assertThat(APPLICATION
                         .the(Databases.class)
                         .of(

@@ -45,14 +45,17 @@ class ClosedLogIT {
             String address = "http://127.0.0.1:" + server.port();
             for (String since : trusted) {
                 assertThat(FactCheckers.check(address, "--since", since))
+                        .isNotEmpty()
                         .allSatisfy(said -> assertThat(said)
                                 .startsWith("0 ")
                                 .contains("the signed log adds", "the chain is closed"));
             }
             String otherRoot = trusted.getFirst().replaceFirst(":.*", ":" + "A".repeat(43) + "=");
             assertThat(FactCheckers.check(address, "--since", otherRoot))
+                    .isNotEmpty()
                     .allSatisfy(said -> assertThat(said).startsWith("1 ").contains("two histories"));
             assertThat(FactCheckers.check(address))
+                    .isNotEmpty()
                     .allSatisfy(said -> assertThat(said).startsWith("3 "));
         }
     }

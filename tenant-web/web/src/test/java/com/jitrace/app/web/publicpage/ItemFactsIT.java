@@ -204,6 +204,7 @@ class ItemFactsIT {
                 Body.of("unit", unit).and("to", BRAND.partner().party).and("attributes", Body.of("x.lorry", "A-7")));
 
         assertThat(FactCheckers.run(tins.verdict(0)))
+                .isNotEmpty()
                 .allSatisfy(said -> assertThat(said)
                         .startsWith("0 ")
                         .contains(
@@ -229,10 +230,11 @@ class ItemFactsIT {
                 .toList());
         Stream.of(0, 3, 4).forEach(fact -> forged.add(withFactOf(failed, good, fact)));
 
-        assertThat(FactCheckers.run(failed)).allMatch(said -> said.startsWith("0 "));
+        assertThat(FactCheckers.run(failed)).isNotEmpty().allMatch(said -> said.startsWith("0 "));
         for (JsonObject answer : forged) {
             assertThat(FactCheckers.run(answer))
                     .as("forgery " + forged.indexOf(answer))
+                    .isNotEmpty()
                     .allSatisfy(said -> assertThat(said).startsWith("1 ").contains("not proved: facts: "));
         }
         CanonicalJson parsed = LooseJsonReader.read(good.toString().getBytes(StandardCharsets.UTF_8));
@@ -270,6 +272,7 @@ class ItemFactsIT {
                 Sql.of("UPDATE attachment SET leaf_index = ? WHERE id = ?", leaf, copy.doc())::update);
 
         assertThat(FactCheckers.run(tins.verdict(0)))
+                .isNotEmpty()
                 .allSatisfy(said -> assertThat(said).startsWith("1 ").contains("not proved: facts: "));
     }
 

@@ -75,7 +75,9 @@ class OpenedBottlesIT {
                         .expect(200)
                         .text());
 
-        assertThat(pages).allSatisfy(page -> assertThat(page).contains(bottles.ref() + "-A", " in Shantou"));
+        assertThat(pages)
+                .isNotEmpty()
+                .allSatisfy(page -> assertThat(page).contains(bottles.ref() + "-A", " in Shantou"));
         assertThat(ReleasedCheckers.accept(bottles, 0)).isEqualTo("OPENED");
         assertThat(bottles.acts(0)).containsExactly("release", "ship", "observe");
         assertThat(events("item.opened", bottles)).isEqualTo(1);

@@ -128,6 +128,7 @@ class WarningsEverywhereIT {
 
         assertThat(wine.verdict(0).getString("assessment")).isEqualTo("DOUBT");
         assertThat(FactCheckers.run(wine.verdict(0)))
+                .isNotEmpty()
                 .allMatch(said -> said.contains("warning: The server states a doubt"));
         try (ZipFile export = export(brand);
                 SiteVisitor site = new SiteVisitor(export)) {

@@ -36,7 +36,7 @@ class ApiDescriptionTest {
 
     @Test
     void everyOperationHasASummaryTypedBodiesAndItsProblems() {
-        assertThat(API.operations()).allSatisfy(operation -> {
+        assertThat(API.operations()).isNotEmpty().allSatisfy(operation -> {
             assertThat(operation.json().getString("summary", ""))
                     .as(operation.call())
                     .hasSizeBetween(5, 60);
@@ -106,7 +106,7 @@ class ApiDescriptionTest {
                 .toList();
 
         assertThat(withExample).extracting(Operation::call).contains("POST /batches", "POST /shipments", "POST /sales");
-        assertThat(withExample).allSatisfy(operation -> {
+        assertThat(withExample).isNotEmpty().allSatisfy(operation -> {
             JsonObject body = jsonBody(operation);
             assertThat(DescribedAnswers.faults(body.getJsonObject("example"), body.getJsonObject("schema")))
                     .as(operation.call())

@@ -146,6 +146,7 @@ class DeliveriesIT {
                 .expect(200);
         assertThat(done.object().getString("done")).isEqualTo(decision);
         assertThat(side.outcomes(done))
+                .isNotEmpty()
                 .allMatch(outcome -> outcome.getString("state").equals("FINAL"));
     }
 }

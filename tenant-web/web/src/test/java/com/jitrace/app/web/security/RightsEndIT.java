@@ -102,7 +102,9 @@ class RightsEndIT {
         matrix.forEach((way, cells) -> System.out.printf(
                 "rights: %-22s%s%n",
                 way, cells.stream().map(cell -> String.format("%-12s", cell)).collect(Collectors.joining())));
-        assertThat(matrix).allSatisfy((way, cells) -> assertThat(cells).as(way).doesNotContain("OUTLIVES", "LOST"));
+        assertThat(matrix)
+                .isNotEmpty()
+                .allSatisfy((way, cells) -> assertThat(cells).as(way).doesNotContain("OUTLIVES", "LOST"));
     }
 
     private static String cell(boolean works, boolean hasAnotherReason) {

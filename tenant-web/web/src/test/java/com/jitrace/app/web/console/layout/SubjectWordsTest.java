@@ -21,13 +21,15 @@ class SubjectWordsTest {
         Stream<String> proposals = Arrays.stream(GovernanceProposal.Kind.values())
                 .map(kind -> kind.name().toLowerCase(Locale.ROOT));
         Stream<String> others = Stream.of("product", "issue", "revoke", "recall", "lift", "evidence", "ownership");
-        assertThat(Stream.of(acts, proposals, others).flatMap(all -> all)).allSatisfy(subject -> {
-            for (Language language : Language.CONSOLE) {
-                assertThat(Texts.in(language).has("subject." + subject))
-                        .as("%s in %s", subject, language)
-                        .isTrue();
-            }
-        });
+        assertThat(Stream.of(acts, proposals, others).flatMap(all -> all))
+                .isNotEmpty()
+                .allSatisfy(subject -> {
+                    for (Language language : Language.CONSOLE) {
+                        assertThat(Texts.in(language).has("subject." + subject))
+                                .as("%s in %s", subject, language)
+                                .isTrue();
+                    }
+                });
     }
 
     @Test

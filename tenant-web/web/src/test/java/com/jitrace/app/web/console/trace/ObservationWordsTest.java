@@ -21,7 +21,9 @@ class ObservationWordsTest {
     @Test
     void everyReasonThatAGateWritesOnTheChainHasWordsInAJourney() {
         for (Language language : Language.CONSOLE) {
-            assertThat(OBSERVED).allMatch(reason -> Texts.in(language).has("observed." + reason.onChain()));
+            assertThat(OBSERVED)
+                    .isNotEmpty()
+                    .allMatch(reason -> Texts.in(language).has("observed." + reason.onChain()));
         }
     }
 }

@@ -127,7 +127,7 @@ class IsolationSweepIT {
 
     @Test
     void aMalformedIdIsAnErrorOfTheClient() {
-        assertThat(Probes.ALL).allSatisfy(probe -> {
+        assertThat(Probes.ALL).isNotEmpty().allSatisfy(probe -> {
             for (String id : MALFORMED) {
                 Reply reply = ask(OWN.brand.admin, probe, id);
                 assertThat(reply.status())
