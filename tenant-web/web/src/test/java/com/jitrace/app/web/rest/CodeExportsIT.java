@@ -108,7 +108,7 @@ class CodeExportsIT {
 
     @Test
     void theLabelsScanAndResolve(@TempDir Path folder) throws IOException, InterruptedException {
-        BRAND.admin.post(EXPORTS, WINE.all().and("format", "svg")).expect(422);
+        BRAND.admin.post(EXPORTS, export(0, CODES - 1, "svg")).expect(422);
         int first = CODES - TestSize.of("codes.labels", 20, 3);
         byte[] zip = download(export(first, CODES - 1, "svg")).bytes();
         List<String> scanned = new ArrayList<>();
@@ -145,7 +145,7 @@ class CodeExportsIT {
     }
 
     private static Body export(int first, int last, String format) {
-        return Body.of("format", format).and("first", first).and("last", last);
+        return Body.range(first, last).and("format", format);
     }
 
     private static String ask(ApiClient person, Body export) {

@@ -104,10 +104,10 @@ class CodeOrdersIT {
         Batch wine = BRAND.issued(WINE, 15);
         BRAND.admin.record("releases", wine.items(0, 9));
         String cancellations = "batches/" + wine.ref() + "/cancellations";
-        assertThat(BRAND.admin.post(cancellations, wine.items(5, 14)).faults()).containsExactly("cancel.not-issued");
-        BRAND.admin.record(cancellations, wine.items(10, 14));
+        assertThat(BRAND.admin.post(cancellations, Body.range(5, 14)).faults()).containsExactly("cancel.not-issued");
+        BRAND.admin.record(cancellations, Body.range(10, 14));
         assertThat(wine.state(10)).isEqualTo("CANCELLED");
-        BRAND.admin.post("batches/ZZZZZ/cancellations", wine.items(0, 1)).expect(404);
+        BRAND.admin.post("batches/ZZZZZ/cancellations", Body.range(0, 1)).expect(404);
     }
 
     private static Reply order(ApiClient client, String product, int count) {

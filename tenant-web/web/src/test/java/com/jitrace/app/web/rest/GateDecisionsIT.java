@@ -66,7 +66,7 @@ class GateDecisionsIT {
         assertDecision(gate.scan(parts.mistyped(2)), "REJECT", "MISTYPED");
         assertDecision(gate.scan(Batch.UNKNOWN_CODE), "REJECT", "UNKNOWN");
         assertDecision(scan(10), "REJECT", "NOT_ADDRESSED");
-        BRAND.admin.record("batches/" + parts.ref() + "/cancellations", parts.items(11, 11));
+        BRAND.admin.record("batches/" + parts.ref() + "/cancellations", Body.range(11, 11));
         assertDecision(scan(11), "REJECT", "CANCELLED", "NOT_AUTHORISED");
         assertDecision(scan(12), "REJECT", "NOT_AUTHORISED", "NOT_ADDRESSED");
 

@@ -14,6 +14,11 @@ public record Body(JsonObject json) {
     }
 
     /** Goods by their codes or labels. */
+    /** Names items of the batch that the request's path names. */
+    public static Body range(int first, int last) {
+        return of("first", first).and("last", last);
+    }
+
     public static Body codes(String... codes) {
         return of("codes", List.of(codes));
     }
