@@ -95,13 +95,17 @@ record VerdictPageWalk(FreshBrand site) {
             page.navigate(site.url() + "/console/signin.xhtml");
             List<?> codes = (List<?>)
                     page.evaluate(
-                            "import('/static/verifier.js').then(v => [...'0123456789AB'].map(s => s.padStart(19, 'Z')).map(c => c + v.check(c)))");
-            for (Object code : codes) {
+                            "import('/static/verifier.js').then(v => [...'0123456789ABC'].map(s => s.padStart(19, 'Z')).map(c => c + v.check(c)))");
+            for (Object code : codes.subList(1, codes.size())) {
                 page.navigate(
                         site.url() + "/c/" + code, new Page.NavigateOptions().setWaitUntil(WaitUntilState.COMMIT));
                 page.waitForSelector("[data-state=UNKNOWN]");
             }
             assertThat(page.url()).contains("&work=");
+            assertThat(context.request()
+                            .get(site.url() + "/c/" + codes.getFirst() + "?lang=en")
+                            .text())
+                    .contains("Many unknown codes", "This code is not confirmed.");
         }
     }
 
