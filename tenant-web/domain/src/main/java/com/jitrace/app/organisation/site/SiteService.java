@@ -45,6 +45,12 @@ public class SiteService {
         this.siteRepository = siteRepository;
     }
 
+    /** The organisation's time zone, in which times without an offset are read. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
+    public ZoneId zone() {
+        return unitOfWork.inTransaction(siteFinder::zone);
+    }
+
     /** By name. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.AUDITOR})
     public List<Site> all() {

@@ -9,7 +9,7 @@ import jakarta.json.JsonNumber;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import jakarta.ws.rs.WebApplicationException;
-import java.time.ZoneOffset;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,22 +35,22 @@ public final class RequestValidation {
         return value.orElseThrow(() -> wrongForm(field, "a list of texts"));
     }
 
-    /** Milliseconds since 1970, from such a number or from a written time, which is UTC unless it has an offset. */
-    public static long time(JsonValue value, String field, long now) {
+    /** Milliseconds since 1970, from such a number or from a written time, which is in this zone unless it has an offset. */
+    public static long time(JsonValue value, String field, ZoneId zone, long now) {
         if (value instanceof JsonNumber) {
             return RequestBodyValidator.whole(value, field, Long.MAX_VALUE).longValue();
         }
-        return readTime(value, now).orElseThrow(() -> wrongForm(field, "a time like 2026-12-18T14:00:00+01:00"));
+        return readTime(value, zone, now).orElseThrow(() -> wrongForm(field, "a time like 2026-12-18T14:00:00+01:00"));
     }
 
     /** Like {@link #time}, but empty for a value of another form. */
-    public static Optional<Long> readTime(JsonValue value, long now) {
+    public static Optional<Long> readTime(JsonValue value, ZoneId zone, long now) {
         if (value instanceof JsonNumber number) {
             return Optional.of(number).filter(JsonNumber::isIntegral).map(whole -> (long) whole.doubleValue());
         }
         List<DateTimeInput> meanings =
                 value instanceof JsonString text ? DateTimeInput.meanings(text.getString()) : List.of();
-        return meanings.size() == 1 ? Optional.of(meanings.getFirst().millis(ZoneOffset.UTC, now)) : Optional.empty();
+        return meanings.size() == 1 ? Optional.of(meanings.getFirst().millis(zone, now)) : Optional.empty();
     }
 
     /** The tag of the language that a translation names. */

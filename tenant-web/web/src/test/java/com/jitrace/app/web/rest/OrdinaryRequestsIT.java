@@ -3,6 +3,8 @@ package com.jitrace.app.web.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.code.BaseUrl;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.testing.ScannedForms;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
@@ -81,6 +83,31 @@ class OrdinaryRequestsIT {
         Reply first = CLIENT.get("products?limit=1");
         assertThat(first.rows()).hasSize(1);
         assertThat(first.header("Link")).contains("?offset=1&limit=1");
+    }
+
+    @Test
+    void aTimeWithoutAnOffsetIsInTheOrganisationsZone() {
+        TestBrand brand = TestBrand.fresh("Zone");
+        ZoneId shanghai = ZoneId.of("Asia/Shanghai");
+        brand.organisation.as(
+                Role.BRAND_ADMIN, () -> APPLICATION.the(SiteService.class).chooseZone(shanghai.getId()));
+        Batch tea = brand.released(brand.product("Tea"), 2);
+        LocalDate day =
+                LocalDate.ofInstant(APPLICATION.clock().instant(), shanghai).minusDays(2);
+        String local = day + " 23:17";
+
+        brand.admin.record("sales", Body.codes(tea.code(0)).in("CN-GD").and("at", local));
+        String file = brand.admin
+                .csv("imports?act=sell", "code,region,time", tea.code(1) + ",CN-GD," + local)
+                .expect(201)
+                .object()
+                .getString("id");
+        brand.admin.record("imports/" + file + "/commits", Body.EMPTY);
+
+        for (int item = 0; item < 2; item++) {
+            assertThat(tea.verdict(item).getJsonObject("sale").getString("date"))
+                    .isEqualTo(day.toString());
+        }
     }
 
     @Test

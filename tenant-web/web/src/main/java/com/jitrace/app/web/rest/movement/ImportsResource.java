@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportResult;
+import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.DateTimeInput;
 import com.jitrace.app.text.Language;
@@ -74,6 +75,9 @@ public class ImportsResource {
     @Inject
     private MovementImportService movementImportService;
 
+    @Inject
+    private SiteService siteService;
+
     @POST
     @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @RequiredApiScope(ApiKeyScope.CAPTURE)
@@ -99,14 +103,18 @@ public class ImportsResource {
                     @QueryParam("act")
                     @Nullable
                     String act,
-            @Parameter(description = "The time zone of times without an offset") @QueryParam("zone") @Nullable
+            @Parameter(description = "The time zone of times without an offset; by default your organisation's")
+                    @QueryParam("zone")
+                    @Nullable
                     String zone,
             @BeanParam ImportArchiveParameter archive,
             @BeanParam ImportColumnParameters columns,
             byte[] file) {
-        ZoneId known = DateTimeInput.zone(zone == null ? "" : zone)
-                .orElseThrow(() -> RequestValidation.refuse(
-                        "FIELD_FORM", Texts.in(Language.ENGLISH).say("table.zone-unknown")));
+        ZoneId known = zone == null || zone.isBlank()
+                ? siteService.zone()
+                : DateTimeInput.zone(zone)
+                        .orElseThrow(() -> RequestValidation.refuse(
+                                "FIELD_FORM", Texts.in(Language.ENGLISH).say("table.zone-unknown")));
         ImportResult outcome = movementImportService.read(
                 archive.in(MovementImporter.options(Optional.ofNullable(act).orElse(""), known)),
                 file,

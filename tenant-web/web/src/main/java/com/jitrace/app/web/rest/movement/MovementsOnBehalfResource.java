@@ -12,6 +12,7 @@ import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.SubmissionAccepted;
@@ -48,6 +49,9 @@ public class MovementsOnBehalfResource {
 
     @Inject
     private Clock clock;
+
+    @Inject
+    private SiteService siteService;
 
     @Inject
     private LastUserPlaceService lastUserPlaceService;
@@ -94,7 +98,8 @@ public class MovementsOnBehalfResource {
     public Response sell(PartnerSaleRequest request, @BeanParam ResponseLanguage language) {
         PlaceInput where = request.where()
                 .orElseThrow(() -> RequestValidation.refuse("PLACE", "A sale needs \"region\", for example DE-HH."));
-        Optional<Long> at = request.at().map(time -> RequestValidation.time(time, "at", clock.millis()));
+        Optional<Long> at =
+                request.at().map(time -> RequestValidation.time(time, "at", siteService.zone(), clock.millis()));
         return record(new SellGoodsCommand(request.selection(), where, at), request, request.packValues(), language);
     }
 

@@ -18,6 +18,7 @@ import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.web.rest.PlaceFields;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.ResponseLanguage;
@@ -80,6 +81,9 @@ public class MovementsResource {
 
     @Inject
     private Clock clock;
+
+    @Inject
+    private SiteService siteService;
 
     @Inject
     private LastUserPlaceService lastUserPlaceService;
@@ -148,7 +152,7 @@ public class MovementsResource {
         PlaceInput where = where(request, request.site())
                 .orElseThrow(() -> RequestValidation.refuse("PLACE", "A sale needs \"region\", for example DE-HH."));
         long now = clock.millis();
-        Optional<Long> at = request.at().map(time -> RequestValidation.time(time, "at", now));
+        Optional<Long> at = request.at().map(time -> RequestValidation.time(time, "at", siteService.zone(), now));
         return movementResponses.of(
                 movementService.sell(
                         new SellGoodsCommand(goods, where, at),

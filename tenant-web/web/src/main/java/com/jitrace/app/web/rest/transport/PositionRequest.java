@@ -6,6 +6,7 @@ import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -62,7 +63,8 @@ public record PositionRequest(
     private ReportedPosition read(String datumOfRequest, long now) {
         Optional<Double> north = latitude.flatMap(PositionRequest::number);
         Optional<Double> east = longitude.flatMap(PositionRequest::number);
-        Optional<Long> taken = time().isEmpty() ? Optional.of(now) : RequestValidation.readTime(time().get(), now);
+        Optional<Long> taken =
+                time().isEmpty() ? Optional.of(now) : RequestValidation.readTime(time().get(), ZoneOffset.UTC, now);
         if (north.isEmpty() || east.isEmpty()) {
             return ReportedPosition.unreadable("waypoint.no-position");
         } else if (taken.isEmpty()) {
