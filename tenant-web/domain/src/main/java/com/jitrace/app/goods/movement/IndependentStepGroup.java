@@ -2,6 +2,8 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.expected.ItemValueMap;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.chain.entry.BatchItems;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -35,8 +37,12 @@ final class IndependentStepGroup {
                                 .isEmpty());
     }
 
+    /** The first part of a divided step answers for all, so that they are decided in one round. */
     boolean hasItemsOf(PlannedStep next) {
-        return byItem.of(next.items()).stream().anyMatch(part -> part.value().isPresent());
+        List<BatchItems> items = next.parts.size() > 1 && next.isFirstPart()
+                ? next.parts.stream().flatMap(part -> SelectionBrandShare.itemsOf(part.namedItems).stream()).toList()
+                : next.items();
+        return byItem.of(items).stream().anyMatch(part -> part.value().isPresent());
     }
 
     void add(PlannedStep next) {

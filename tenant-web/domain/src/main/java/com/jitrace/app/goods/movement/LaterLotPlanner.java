@@ -11,6 +11,7 @@ import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.release.UnnamedLotQueries;
 import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -28,6 +29,7 @@ class LaterLotPlanner {
     private final LotRepository lotRepository;
     private final UnitOfWork unitOfWork;
     private final UnnamedLotQueries unnamedLotQueries;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
     LaterLotPlanner(
@@ -36,7 +38,8 @@ class LaterLotPlanner {
             EventRecorder eventRecorder,
             LotRepository lotRepository,
             UnitOfWork unitOfWork,
-            UnnamedLotQueries unnamedLotQueries) {
+            UnnamedLotQueries unnamedLotQueries, ReadModelQueries readModelQueries) {
+        this.readModelQueries = readModelQueries;
         this.resolver = resolver;
         this.rules = rules;
         this.eventRecorder = eventRecorder;
@@ -72,7 +75,8 @@ class LaterLotPlanner {
         }
         EventRecorder.Event event = eventRecorder.now(AuthorisableAct.RELEASE, Optional.empty());
         Movement movement = Movement.of(Movement.Procedure.BRAND_ORDER, event.act(), event.where(), goods.shares());
-        return MovementPlan.unless(rules.firstRefusals(who.organisation(), movement), () -> {
+        List<MovementRefusal> refusals = rules.firstRefusals(who.organisation(), movement);
+        return MovementPlan.unless(refusals.isEmpty() ? intoRecalledLot(who, products.getFirst(), command.lot()) : refusals, () -> {
             EventRecorder.Entries entries = eventRecorder.begin(LotRepository.ASSIGNMENT);
             goods.shares()
                     .forEach(items -> entries.add(event, items, Optional.empty(), (share, details) -> {
@@ -82,6 +86,14 @@ class LaterLotPlanner {
                     }));
             return entries.send(who);
         });
+    }
+
+    /** Items cannot leave a recalled lot, so one person would recall them for good. A recall of the items takes two, and can be lifted. */
+    private List<MovementRefusal> intoRecalledLot(SignedInUser who, String product, String label) {
+        return unitOfWork.readDatabaseOf(who.organisation(), () -> lotRepository.find(product, label)
+                .filter(lot -> readModelQueries.isLotRecalled(lot.id()))
+                .map(lot -> new MovementRefusal(lot.label(), "capture.into-recalled-lot").withArguments(lot.label()))
+                .stream().toList());
     }
 
     /** A restore has lost a lot's dates with its name, and a new lot without dates would turn expired items green. */

@@ -52,6 +52,7 @@ class MovementGoodsResolver {
     private final Clock clock;
     private final IdGenerator idGenerator;
     private final ShipmentPreparer shipmentPreparer;
+    private final PrintedLotAssigner printedLotAssigner;
 
     @Inject
     MovementGoodsResolver(
@@ -61,7 +62,8 @@ class MovementGoodsResolver {
             UnitLabelRepository unitLabelRepository,
             Clock clock,
             IdGenerator idGenerator,
-            ShipmentPreparer shipmentPreparer) {
+            ShipmentPreparer shipmentPreparer, PrintedLotAssigner printedLotAssigner) {
+        this.printedLotAssigner = printedLotAssigner;
         this.shipmentPreparer = shipmentPreparer;
         this.databases = databases;
         this.resolver = resolver;
@@ -73,9 +75,9 @@ class MovementGoodsResolver {
 
     MovementDraft read(OrganisationId self, List<MovementStep> steps) {
         long now = clock.millis();
-        List<PlannedStep> planned = shipmentPreparer.recognise(self, steps).stream()
+        List<PlannedStep> planned = printedLotAssigner.assign(shipmentPreparer.recognise(self, steps).stream()
                 .map(step -> named(self, step, now))
-                .toList();
+                .toList());
         List<String> numbers = steps.stream()
                 .flatMap(step ->
                         step.action() instanceof MovementAction.Pack pack ? pack.label().stream() : Stream.empty())

@@ -36,6 +36,7 @@ final class PlannedStep {
     final List<SelectionBrandShare> namedItems;
 
     final List<String> namedUnits;
+    private final MovementAction action;
     final List<MovementRefusal> refusals = new ArrayList<>();
     final List<PackFinding> findings = new ArrayList<>();
 
@@ -57,10 +58,15 @@ final class PlannedStep {
     boolean follows;
 
     boolean predictable = true;
+
+    /** The parts of a step that was divided by its items' lots, with this one; empty for an undivided step. They are recorded all or none. */
+    List<PlannedStep> parts = List.of();
+
     Map<OrganisationId, StepPackValuesDocument> documents = Map.of();
 
     PlannedStep(MovementStep step, long now, List<SelectionBrandShare> namedItems, List<String> namedUnits) {
         this.step = step;
+        this.action = step.action();
         long stated = Math.min(now, step.at().orElse(now));
         this.earlierDay = step.where()
                 .filter(place -> step.isReportedSale() && !MovementTimeLimits.isRecent(stated, now))
@@ -70,8 +76,32 @@ final class PlannedStep {
         this.namedUnits = namedUnits;
     }
 
+    private PlannedStep(PlannedStep whole, MovementAction action, List<SelectionBrandShare> namedItems) {
+        this.step = whole.step;
+        this.action = action;
+        this.earlierDay = whole.earlierDay;
+        this.at = whole.at;
+        this.namedItems = namedItems;
+        this.namedUnits = List.of();
+    }
+
+    /** The same step for some of its items, with an action of their own. */
+    PlannedStep part(MovementAction ofPart, List<SelectionBrandShare> items) {
+        return new PlannedStep(this, ofPart, items);
+    }
+
+    /** Whether it stands for the door's step: it is undivided, or the first part. */
+    boolean isFirstPart() {
+        return parts.isEmpty() || parts.getFirst().equals(this);
+    }
+
+    /** Refuses the other parts for the same reasons. */
+    void shareRefusals() {
+        parts.stream().filter(part -> !part.equals(this)).forEach(part -> refusals.forEach(part::refuse));
+    }
+
     MovementAction action() {
-        return step.action();
+        return action;
     }
 
     /** All items, also those in its units. */

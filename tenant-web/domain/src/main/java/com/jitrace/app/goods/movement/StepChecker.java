@@ -119,6 +119,7 @@ class StepChecker {
             return List.of();
         }
         stepRuleEvaluator.judge(draft, round, steps.getFirst().step.act());
+        steps.forEach(PlannedStep::shareRefusals);
         List<SelectionBrandShare> leaving = round.accepted().stream()
                 .filter(PlannedStep::reportsOpenedUnits)
                 .flatMap(one -> one.namedItems.stream())

@@ -11,6 +11,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Sorts codes by what has become of them, in the caller's transaction on their brand's database. */
@@ -37,8 +38,24 @@ class CodeStateSorter {
                         .toList());
     }
 
+    /** The released items of an order that have no lot. */
+    ItemSet withoutLot(PrintOrder order) {
+        ItemStateRun.Span span = order.span();
+        return ItemSet.of(readModelQueries.runs(order.ref(), span.first(), span.last()).stream()
+                        .filter(run -> run.state().lot().isEmpty()
+                                && Set.of(ItemState.RELEASED, ItemState.SOLD, ItemState.CONSUMED).contains(run.state().status()))
+                        .map(run -> new ItemSet.Stretch(order.ref(), run.span()))
+                        .toList())
+                .and(order.items());
+    }
+
     /** The order's codes that were only issued and have no pending record; empty while too many records are pending to tell. */
     Optional<ItemSet> untouched(PrintOrder order) {
+        return pending().map(pending -> having(order.ref(), order.span(), ItemState.ISSUED).and(order.items()).without(pending));
+    }
+
+    /** The items that pending records name; empty while too many are pending to tell. */
+    Optional<ItemSet> pending() {
         return outbox.allOnTheirWay(List.of(), PENDING_ROWS_MAX)
                 .map(rows -> ItemSet.ofItems(rows.stream()
                         .flatMap(row -> row.statements().stream())
@@ -46,9 +63,6 @@ class CodeStateSorter {
                                         && movement.goods() instanceof EventGoods.Loose loose
                                 ? loose.items().stream()
                                 : Stream.empty())
-                        .toList()))
-                .map(pending -> having(order.ref(), order.span(), ItemState.ISSUED)
-                        .and(order.items())
-                        .without(pending));
+                        .toList()));
     }
 }

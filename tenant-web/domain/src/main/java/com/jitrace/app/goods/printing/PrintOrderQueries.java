@@ -36,6 +36,9 @@ class PrintOrderQueries {
 
     record Listed(OrganisationId brand, String id, long orderedAt) {}
 
+    /** The items whose labels an order prints with a lot. */
+    record LotOnLabels(ItemSet items, String product, String lot, boolean withdrawn) {}
+
     /** Which orders are wanted. */
     sealed interface Filter {
         /** @param text a part of the batch or the lot; "" for all */
@@ -118,6 +121,17 @@ class PrintOrderQueries {
                         refs,
                         partyId)
                 .list(session, row -> ItemRanges.parse(row.getString("ref"), row.getString("items")));
+    }
+
+    /** The approved orders of these batches that name a lot and may have been printed: first the withdrawn ones, and then oldest first. */
+    List<LotOnLabels> lotsOnLabels(Set<String> refs) {
+        return Sql.of("""
+                SELECT o.ref, o.items, o.lot, o.withdrawn, b.product_id FROM print_order o JOIN code_batch b ON b.ref = o.ref
+                WHERE o.ref IN (?) AND o.lot <> '' AND o.job_id <> '' AND (o.withdrawn = 0 OR o.downloads > 0)
+                ORDER BY o.withdrawn DESC, o.ordered_at, o.id""", refs)
+                .list(session, row -> new LotOnLabels(
+                        ItemRanges.parse(row.getString("ref"), row.getString("items")),
+                        row.getString("product_id"), row.getString("lot"), row.getBoolean("withdrawn")));
     }
 
     List<ItemSet> unacceptedWaste(Set<String> refs) {

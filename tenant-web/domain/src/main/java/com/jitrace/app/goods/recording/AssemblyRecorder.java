@@ -118,9 +118,10 @@ public class AssemblyRecorder {
      * Builds parts into the item ("assemble"), or takes them out ("disassemble").
      *
      * @param item the share that names the item
+     * @param lot the id of the lot that the item gets if this work records it as made
      */
     public RecordingResult build(
-            SignedInUser who, AuthorisableAct act, Optional<PlaceInput> where, SelectionBrandShare item, Work work) {
+            SignedInUser who, AuthorisableAct act, Optional<PlaceInput> where, SelectionBrandShare item, Work work, Optional<String> lot) {
         SelectionBrandShare share = new SelectionBrandShare(
                 item.party(),
                 item.own(),
@@ -140,7 +141,7 @@ public class AssemblyRecorder {
                     ? new AssembleStatement(name, parts, details)
                     : new DisassembleStatement(name, parts, details);
             return work.item().state().status().equals(ItemState.ISSUED)
-                    ? List.of(new CommissionStatement(one.goods(), Optional.empty(), details), built)
+                    ? List.of(new CommissionStatement(one.goods(), lot, details), built)
                     : List.of(built);
         });
     }

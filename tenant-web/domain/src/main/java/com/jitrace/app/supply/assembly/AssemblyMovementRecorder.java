@@ -8,6 +8,7 @@ import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.AssemblyItemAndPartsState;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.recording.PrintedLots;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.ResolvedSelection;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
@@ -18,6 +19,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.EventGoods;
@@ -43,6 +45,7 @@ class AssemblyMovementRecorder {
     private final MovementRules rules;
     private final AssemblyRecorder recorder;
     private final PartQueries partQueries;
+    private final PrintedLots printedLots;
 
     @Inject
     AssemblyMovementRecorder(
@@ -51,7 +54,8 @@ class AssemblyMovementRecorder {
             SelectionResolver resolver,
             MovementRules rules,
             AssemblyRecorder recorder,
-            PartQueries partQueries) {
+            PartQueries partQueries, PrintedLots printedLots) {
+        this.printedLots = printedLots;
         this.unitOfWork = unitOfWork;
         this.organisationDirectory = organisationDirectory;
         this.resolver = resolver;
@@ -89,7 +93,17 @@ class AssemblyMovementRecorder {
                     products,
                     work.parts().size()));
         }
-        return record(act, where, shares, () -> recorder.build(who, act, where, share, work));
+        Optional<String> lot = printedLot(item);
+        return record(act, where, shares, () -> recorder.build(who, act, where, share, work, lot));
+    }
+
+    /** The id of the lot on the label of an item that is not made yet. */
+    private Optional<String> printedLot(AssemblyItemAndPartsState.Piece item) {
+        if (!item.state().status().equals(ItemState.ISSUED)) {
+            return Optional.empty();
+        }
+        return unitOfWork.readDatabaseOf(item.brand(), () -> printedLots.of(Set.of(item.ref())))
+                .of(item.ref(), item.index(), item.index()).getFirst().value().map(PrintedLots.Lot::id);
     }
 
     /** @param alongside runs in the transaction that records it */

@@ -1,11 +1,14 @@
 package com.jitrace.app.supply.recall;
 
+import com.jitrace.app.goods.lot.LotRepository;
+import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.CertifiedRecall;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Requests recalls of a product, a batch of codes, items of a batch, a production lot, a case or a pallet, and the lifting of recalls. One
@@ -55,6 +59,8 @@ public class RecallService {
     private final RecallRequestWriter recallRequestWriter;
     private final RecallQueries recallQueries;
     private final UnitRepository unitRepository;
+    private final PartQueries partQueries;
+    private final LotRepository lotRepository;
 
     @Inject
     RecallService(
@@ -64,7 +70,9 @@ public class RecallService {
             RecalledGoodsNames recalledGoodsNames,
             RecallRequestWriter recallRequestWriter,
             RecallQueries recallQueries,
-            UnitRepository unitRepository) {
+            UnitRepository unitRepository, PartQueries partQueries, LotRepository lotRepository) {
+        this.lotRepository = lotRepository;
+        this.partQueries = partQueries;
         this.unitOfWork = unitOfWork;
         this.organisationDirectory = organisationDirectory;
         this.readModelQueries = readModelQueries;
@@ -105,7 +113,26 @@ public class RecallService {
 
     /** Requests one recall of all these scopes; it is called after the first. */
     public Asking ask(List<RecallScope> scopes, RecallNotice notice) {
-        return ask("recall", scopes, () -> recallRequestWriter.words(notice));
+        return simulate(scopes)
+                .flatMap(effect -> whyEmpty(scopes, effect))
+                .<Asking>map(NotAsked::new)
+                .orElseGet(() -> ask("recall", scopes, () -> recallRequestWriter.words(notice)));
+    }
+
+    /** The key of the text with the likely reason, if a recall with this effect would reach neither items nor counted pieces. */
+    public Optional<String> whyEmpty(List<RecallScope> scopes, RecallImpact effect) {
+        if (effect.items() > 0 || unitOfWork.inTransaction(() -> scopes.stream().flatMap(this::lotIds).anyMatch(partQueries::hasGoods))) {
+            return Optional.empty();
+        }
+        return Optional.of(scopes.getFirst() instanceof RecallScope.OfLot ? "recall.empty-lot" : "recall.empty-product");
+    }
+
+    private Stream<String> lotIds(RecallScope scope) {
+        return switch (scope) {
+            case RecallScope.OfLot lot -> Stream.of(lot.lot());
+            case RecallScope.OfProduct product -> lotRepository.of(product.product()).stream().map(ProductionLot::id);
+            default -> Stream.empty();
+        };
     }
 
     /** Requests recalls for all these scopes and runs the occasion's own writes, all in one transaction. */

@@ -12,7 +12,10 @@ import com.jitrace.app.supply.gate.ReceivingGateRepository;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.hold.PartHoldChangedEvent;
 import com.jitrace.app.supply.hold.PartHoldRepository;
+import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.PartQueries;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -30,6 +33,17 @@ public class PartHoldService {
 
     public static final int REASON_CHARACTERS_MAX = 300;
 
+    /** What came of a request for a hold. */
+    public sealed interface Outcome {}
+
+    public record Placed(String id) implements Outcome {}
+
+    /** The target or the reason has a wrong form. */
+    public record Malformed() implements Outcome {}
+
+    /** @param code key of the text with the likely reason */
+    public record NoGoods(String code) implements Outcome {}
+
     private final Databases databases;
     private final CurrentUser user;
     private final Clock clock;
@@ -39,6 +53,8 @@ public class PartHoldService {
     private final PartHoldRepository partHoldRepository;
     private final GatePartStateRepository gatePartStateRepository;
     private final GateForScanQueries gateForScanQueries;
+    private final ReadModelQueries readModelQueries;
+    private final PartQueries partQueries;
 
     @Inject
     PartHoldService(
@@ -50,7 +66,9 @@ public class PartHoldService {
             ReceivingGateRepository receivingGateRepository,
             PartHoldRepository partHoldRepository,
             GatePartStateRepository gatePartStateRepository,
-            GateForScanQueries gateForScanQueries) {
+            GateForScanQueries gateForScanQueries, ReadModelQueries readModelQueries, PartQueries partQueries) {
+        this.partQueries = partQueries;
+        this.readModelQueries = readModelQueries;
         this.eventPublisher = eventPublisher;
         this.databases = databases;
         this.user = user;
@@ -62,20 +80,34 @@ public class PartHoldService {
         this.gateForScanQueries = gateForScanQueries;
     }
 
-    /** Holds parts back and returns the hold's id; empty when the target or the reason is invalid. */
+    /** Holds goods back, unless the target names none. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
-    public Optional<String> hold(PartHold.Target target, String reason) {
+    public Outcome hold(PartHold.Target target, String reason) {
         SignedInUser who = user.required();
         boolean lot = target.scope().equals(PartHold.LOT) && target.target().matches("[0-9a-f]{32}");
         boolean items = target.scope().equals(PartHold.ITEMS)
                 && target.target().matches("[0-9A-Z]{5}")
                 && target.first() >= 0
                 && target.last() >= target.first();
-        return (lot || items) && !reason.isBlank() && reason.length() <= REASON_CHARACTERS_MAX
-                ? Optional.of(databases.inTransaction(
-                        who.organisation(),
-                        () -> hold(who, List.of(target), reason).getFirst()))
-                : Optional.empty();
+        if (!(lot || items) || reason.isBlank() || reason.length() > REASON_CHARACTERS_MAX) {
+            return new Malformed();
+        }
+        return databases.inTransaction(who.organisation(), () -> whyEmpty(target)
+                .<Outcome>map(NoGoods::new)
+                .orElseGet(() -> new Placed(hold(who, List.of(target), reason).getFirst())));
+    }
+
+    private Optional<String> whyEmpty(PartHold.Target target) {
+        if (target.scope().equals(PartHold.LOT)) {
+            return partQueries.hasGoods(target.target())
+                    ? Optional.empty()
+                    : Optional.of(partQueries.lot(target.target()).isPresent() ? "hold.empty-lot" : "hold.unknown-lot");
+        }
+        Optional<CertifiedBatch> batch = readModelQueries.batch(target.target());
+        if (batch.isEmpty()) {
+            return Optional.of("hold.unknown-batch");
+        }
+        return target.first() < batch.get().count() ? Optional.empty() : Optional.of("hold.beyond-batch");
     }
 
     /** The same in the caller's transaction; the caller has checked the target and the reason. */

@@ -229,6 +229,11 @@ public class PartQueries {
         return itemRunRepository.where(Sql.of("r.lot = ?", lot));
     }
 
+    /** Whether a lot has items, or ever had counted pieces. */
+    public boolean hasGoods(String lot) {
+        return !itemsOf(lot).isEmpty() || !flowsOf(lot, 1).isEmpty();
+    }
+
     public Optional<CertifiedLot> lot(String id) {
         return Optional.ofNullable(session.find(CertifiedLot.class, id));
     }

@@ -408,4 +408,11 @@ public class ReadModelQueries {
     static FeatureUsageProbe useOfShipment() {
         return new FeatureUsageProbe(OptionalBrandFeature.SHIPMENTS, "SELECT 1 FROM rm_shipment");
     }
+
+    /** Whether a recall of this lot is in force. */
+    public boolean isLotRecalled(String lot) {
+        return recallsInForce().stream()
+                .map(CertifiedRecall::target)
+                .anyMatch(target -> target.scope().equals("lot") && target.target().equals(lot));
+    }
 }

@@ -163,8 +163,7 @@ class AssemblyServiceTest {
     }
 
     private String hold(PartHold.Target target) {
-        return works.clerk(PartHoldService.class, partHoldService -> partHoldService.hold(target, "suspect"))
-                .orElseThrow();
+        return ((PartHoldService.Placed) works.clerk(PartHoldService.class, partHoldService -> partHoldService.hold(target, "suspect"))).id();
     }
 
     private void recall(String batch) {

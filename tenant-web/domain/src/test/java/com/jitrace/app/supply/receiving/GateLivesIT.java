@@ -196,11 +196,7 @@ class GateLivesIT {
         if (hold == null) {
             holds.put(
                     index,
-                    works.clerk(
-                                    PartHoldService.class,
-                                    partHoldService -> partHoldService.hold(
-                                            PartHold.Target.ofItems(works.ref, index, index), "suspect"))
-                            .orElseThrow());
+                    ((PartHoldService.Placed) works.clerk(PartHoldService.class, partHoldService -> partHoldService.hold(PartHold.Target.ofItems(works.ref, index, index), "suspect"))).id());
         } else {
             works.admin(PartHoldService.class, partHoldService -> partHoldService.lift(hold, "cleared"));
         }

@@ -70,8 +70,11 @@ public class RecallRequestPage {
 
     /** Shows the effect of the recall; writes nothing. */
     public @Nullable String simulate() {
-        effect = recallService.simulate(scopes()).orElse(null);
-        return effect == null ? consolePageContext.refuse(consolePageContext.say("recalls.choose")) : null;
+        List<RecallScope> scopes = scopes();
+        Optional<RecallImpact> found = recallService.simulate(scopes);
+        Optional<String> refusal = found.map(known -> recallService.whyEmpty(scopes, known)).orElse(Optional.of("recalls.choose"));
+        effect = found.filter(known -> refusal.isEmpty()).orElse(null);
+        return refusal.isPresent() ? consolePageContext.refuse(consolePageContext.say(refusal.get())) : null;
     }
 
     public @Nullable String recall() {

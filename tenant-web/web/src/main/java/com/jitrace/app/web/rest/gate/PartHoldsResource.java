@@ -8,6 +8,7 @@ import com.jitrace.app.supply.receiving.PartHoldService;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RequestWithAlternatives;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -19,6 +20,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -106,14 +108,14 @@ public class PartHoldsResource {
     @POST
     @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "placeHold", summary = "Hold a lot or items")
-    public PlacedHold hold(HoldRequest request) {
-        return partHoldService
-                .hold(request.target(), request.reason())
-                .map(PlacedHold::new)
-                .orElseThrow(() -> RequestValidation.refuse(
-                        "HOLD",
-                        "A hold names a lot, or items of a batch, and has a reason of 1 to "
-                                + PartHoldService.REASON_CHARACTERS_MAX + " characters."));
+    @APIResponseSchema(value = PlacedHold.class, responseCode = "200")
+    public Response hold(HoldRequest request) {
+        return switch (partHoldService.hold(request.target(), request.reason())) {
+            case PartHoldService.Placed placed -> Response.ok(new PlacedHold(placed.id())).build();
+            case PartHoldService.NoGoods none -> RestResponses.refused("NO_GOODS", "Nothing was held", List.of(RestResponses.Fault.of("", none.code())));
+            case PartHoldService.Malformed malformed -> throw RequestValidation.refuse("HOLD",
+                        "A hold names the id of a lot, or items of a batch, and has a reason of 1 to " + PartHoldService.REASON_CHARACTERS_MAX + " characters.");
+        };
     }
 
     @POST

@@ -219,7 +219,8 @@ public class RecallsResource {
                 Response.accepted(new RecallAnswer(asked.approvalId(), RecallEffect.of(asked.effect())))
                         .location(URI.create("/api/v1/approvals/" + asked.approvalId()))
                         .build();
-            case RecallService.NotAsked not -> throw RequestValidation.notFound();
+            case RecallService.NotAsked not when not.code().equals("recall.unknown-goods") -> throw RequestValidation.notFound();
+            case RecallService.NotAsked not -> RestResponses.refused("NO_GOODS", "Nothing was asked", List.of(RestResponses.Fault.of("", not.code())));
         };
     }
 

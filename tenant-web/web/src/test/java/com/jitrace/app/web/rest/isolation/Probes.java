@@ -204,7 +204,7 @@ final class Probes {
             Map.entry("/api/v1/part-returns/{id}/receipts", "returns of parts: see PurchasingIT"),
             Map.entry("/api/v1/claims/{id}/readings", "claims: see PurchasingIT"),
             Map.entry("/api/v1/claims/{id}/answers", "claims: see PurchasingIT"),
-            Map.entry("/api/v1/holds", "names goods without looking at them"),
+            Map.entry("/api/v1/holds", "goods of another brand: see StoppedGoodsIT"),
             Map.entry("/api/v1/readmodel/rebuild", "names nothing"));
 
     static final List<Probe> ALL = List.of(
