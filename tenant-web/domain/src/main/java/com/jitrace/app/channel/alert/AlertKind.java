@@ -19,6 +19,8 @@ public enum AlertKind {
     LOST_GOODS_CHECKED(false),
     /** Somebody has received, shipped or sold such goods. */
     LOST_GOODS_RECORDED(true),
+    /** Goods were sold while they were on hold, and the sale was reported afterwards. */
+    HELD_GOODS_SOLD(true),
     UNRELEASED_GOODS_CHECKED(false),
     CANCELLED_GOODS_CHECKED(false),
     /** Goods are checked that are with a partner whose authorisations have ended. */
@@ -76,8 +78,7 @@ public enum AlertKind {
                     UNRELEASED_REGISTRATION,
                     TEST_PURCHASE -> "a.items * " + ITEMS_PER_CHECK;
             case ENDED_PARTNER,
-                    LOST_GOODS_RECORDED,
-                    REFUSED_ATTEMPT,
+                    LOST_GOODS_RECORDED, HELD_GOODS_SOLD, REFUSED_ATTEMPT,
                     FOREIGN_RETURN,
                     NOT_ARRIVED,
                     IMPLAUSIBLE_WAY,

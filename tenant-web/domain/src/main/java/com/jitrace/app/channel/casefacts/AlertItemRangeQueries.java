@@ -9,6 +9,7 @@ import com.jitrace.app.goods.arrival.DeliveryStateQueries;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.transport.TransportedGoodsRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.hold.HeldGoodsSaleQueries;
 import com.jitrace.app.sync.readmodel.PartnerStockQueries;
 import com.jitrace.app.sync.readmodel.ReturnByNonSellerQueries;
 import com.jitrace.app.sync.readmodel.StockQueries;
@@ -54,7 +55,8 @@ class AlertItemRangeQueries {
                                 GoodsMarkRepository.lostItems(Long.parseLong(finding.subject()))));
             case LOST_GOODS_RECORDED ->
                 StockQueries.handledAmong(GoodsMarkRepository.lostItems(Long.parseLong(finding.subject())));
-            case TEST_PURCHASE, SHOP_VISIT -> SellerVisitItemQueries.of(alert);
+            case HELD_GOODS_SOLD -> HeldGoodsSaleQueries.ofHold(finding.subject());
+case TEST_PURCHASE, SHOP_VISIT -> SellerVisitItemQueries.of(alert);
             case MISSING_GOODS_CHECKED -> sighted(CheckConcern.MISSING, ofLot(finding));
             case ENDED_PARTNER -> sighted(CheckConcern.ENDED_PARTNER, ofLot(finding));
             case UNRELEASED_GOODS_CHECKED -> sighted(CheckConcern.NOT_RELEASED, Sql.of("ref = ?", goods.ref()));

@@ -11,6 +11,7 @@ import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
+import com.jitrace.app.supply.hold.HeldGoodsSaleQueries;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartnerStockQueries;
 import com.jitrace.app.sync.readmodel.ReturnByNonSellerQueries;
@@ -122,9 +123,8 @@ class AlertDetectionQueries {
 
     long nextReviewAt() {
         Sql firstCause = Sql.of(
-                "SELECT IF(EXISTS (SELECT 1 FROM alert WHERE closed_as = 0) OR EXISTS (?), 0, (SELECT COALESCE(MIN(due), ?) FROM (?) h))",
-                GoodsMarkRepository.lostItems(),
-                ScheduledTask.NEVER,
+                "SELECT IF(EXISTS (SELECT 1 FROM alert WHERE closed_as = 0) OR EXISTS (?) OR EXISTS (?), 0, (SELECT COALESCE(MIN(due), ?) FROM (?) h))",
+                GoodsMarkRepository.lostItems(), HeldGoodsSaleQueries.anyHold(), ScheduledTask.NEVER,
                 PartnerStockQueries.expectedGoods());
         return firstCause.number(session);
     }

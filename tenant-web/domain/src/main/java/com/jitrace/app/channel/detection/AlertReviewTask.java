@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Looks for late shipments and faded alerts of a brand that has goods overdue or lost, or open alerts. */
+/** Looks for late shipments and faded alerts of a brand that has goods overdue, lost or on hold, or open alerts. */
 @ApplicationScoped
 class AlertReviewTask implements ScheduledTask {
     private static final Duration EACH_WHILE_IN_USE = Duration.ofMinutes(1);

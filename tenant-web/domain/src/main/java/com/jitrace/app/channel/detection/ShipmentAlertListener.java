@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/** Keeps the alerts about goods that did not arrive, or are late, equal to the record: they begin and end with their cause. */
+/** Keeps the alerts about goods that did not arrive, are late, or were sold in spite of a stop equal to the record: they begin and end with their cause. */
 @ApplicationScoped
 public class ShipmentAlertListener implements DomainEventListener {
 
@@ -29,6 +29,7 @@ public class ShipmentAlertListener implements DomainEventListener {
     private final Clock clock;
     private final AlertDetectionQueries alertDetectionQueries;
     private final ResurfacedGoodsDetector resurfacedGoodsDetector;
+    private final HeldGoodsSaleDetector heldGoodsSaleDetector;
 
     @Inject
     ShipmentAlertListener(
@@ -36,7 +37,8 @@ public class ShipmentAlertListener implements DomainEventListener {
             AlertRecorder alertRecorder,
             Clock clock,
             AlertDetectionQueries alertDetectionQueries,
-            ResurfacedGoodsDetector resurfacedGoodsDetector) {
+            ResurfacedGoodsDetector resurfacedGoodsDetector, HeldGoodsSaleDetector heldGoodsSaleDetector) {
+        this.heldGoodsSaleDetector = heldGoodsSaleDetector;
         this.databases = databases;
         this.alertRecorder = alertRecorder;
         this.clock = clock;
@@ -66,7 +68,8 @@ public class ShipmentAlertListener implements DomainEventListener {
             alertRecorder.replace(AlertKind.NOT_ARRIVED, alertDetectionQueries.missingDeliveries());
             alertRecorder.replace(AlertKind.LATE_SHIPMENT, late());
             alertRecorder.replace(AlertKind.LOST_GOODS_RECORDED, resurfacedGoodsDetector.recorded());
-            alertRecorder.endFaded();
+            alertRecorder.replace(AlertKind.HELD_GOODS_SOLD, heldGoodsSaleDetector.findings());
+alertRecorder.endFaded();
             return true;
         });
     }

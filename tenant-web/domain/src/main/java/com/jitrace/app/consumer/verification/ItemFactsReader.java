@@ -10,11 +10,14 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.delivery.MissingGoodsQueries;
 import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.governance.territory.PartnerTerritory;
 import com.jitrace.app.governance.territory.TerritoryQueries;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.assembly.PublicPartQueries;
+import com.jitrace.app.supply.assembly.PublicPartView;
+import com.jitrace.app.supply.hold.StoppedGoodsFinder;
 import com.jitrace.app.sync.journey.JourneyCache;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.ProjectionProgress;
@@ -47,6 +50,7 @@ class ItemFactsReader {
     private final GoodsMarkRepository goodsMarkRepository;
     private final SupplyLinkQueries supplyLinkQueries;
     private final PublicPartQueries publicPartQueries;
+    private final StoppedGoodsFinder stoppedGoodsFinder;
 
     @Inject
     ItemFactsReader(
@@ -62,7 +66,8 @@ class ItemFactsReader {
             MissingGoodsQueries missingGoodsQueries,
             GoodsMarkRepository goodsMarkRepository,
             SupplyLinkQueries supplyLinkQueries,
-            PublicPartQueries publicPartQueries) {
+            PublicPartQueries publicPartQueries, StoppedGoodsFinder stoppedGoodsFinder) {
+        this.stoppedGoodsFinder = stoppedGoodsFinder;
         this.sharedVerdictFactsReader = sharedVerdictFactsReader;
         this.readModelQueries = readModelQueries;
         this.licenceAndAuthorisationCache = licenceAndAuthorisationCache;
@@ -112,15 +117,15 @@ class ItemFactsReader {
                         verdictFactQueries, productRepository, goodsMarkRepository, readModelQueries, item)
                 : OutermostAssembly.NONE;
         GoodsMarkKind mark = whole.mark() == GoodsMarkKind.NONE ? flags.mark(goodsMarkRepository, item) : whole.mark();
+        List<PublicPartView> inside = product.filter(Product::showsParts)
+                .map(shown -> publicPartQueries.in(item.productId(), item.ref(), item.index(), brandParty))
+                .orElse(List.of());
         VerdictItemFacts facts = new VerdictItemFacts(
                 state,
                 lot.label(),
                 retired(inForce.licences(), brandParty, now),
                 batch.sheet(),
-                journey,
-                product.filter(Product::showsParts)
-                        .map(shown -> publicPartQueries.in(item.productId(), item.ref(), item.index(), brandParty))
-                        .orElse(List.of()),
+                journey, inside, isHeld(item, inside),
                 history.sale(journey, state.status()),
                 history.recall(item, product, lot.label(), current),
                 territories.wayOf(
@@ -143,6 +148,15 @@ class ItemFactsReader {
                         .map(any -> history.seal(item, journey))
                         .orElse(SealStatus.UNWATCHED));
         return new Gathered(facts, batch, opened, cursor);
+    }
+
+    /** A blocked part that the page does not show reads like a hold of the item, so that nobody learns what is inside. */
+    private boolean isHeld(IssuedItem item, List<PublicPartView> inside) {
+        return stoppedGoodsFinder.of(item.ref(), item.index(), item.productId())
+                .filter(stop -> stop == MovementRefusalReason.ON_HOLD
+                        || (stop == MovementRefusalReason.BLOCKED_PARTS
+                                && inside.stream().allMatch(part -> part.condition() == PublicPartView.Condition.IN_ORDER)))
+                .isPresent();
     }
 
     private Optional<ProductData> asReleased(Optional<Product> product, List<Verdict.Step> journey) {

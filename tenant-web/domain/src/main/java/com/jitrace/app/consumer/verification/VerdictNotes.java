@@ -29,6 +29,9 @@ final class VerdictNotes {
         if (verdict.label().isExpired() && !wording.variant().equals(VerdictVariant.EXPIRED)) {
             notes.add(text.say("note.expired", wording.expiry()));
         }
+        if (verdict.isSaid(VerdictRules.HELD) && !wording.variant().equals(VerdictVariant.HELD)) {
+            notes.add(text.say("note.held", verdict.brand()));
+        }
         verdict.label().passedBestBefore().ifPresent(last -> notes.add(text.say("note.best-before", text.day(last))));
         verdict.owner()
                 .flatMap(ItemOwnership::recovery)

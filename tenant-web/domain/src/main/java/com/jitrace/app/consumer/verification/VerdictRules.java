@@ -34,6 +34,9 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
     /** A part inside is held back because of its quality. */
     static final String PART_HELD = "status.part-held";
 
+    /** The brand holds the item back. The reason stays inside the company. */
+    static final String HELD = "status.held";
+
     static final String MISSING = "status.missing";
     static final String LOST = "status.lost";
     static final String PARTNER_ENDED = "status.partner-ended";
@@ -86,7 +89,15 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
             reasons.removeIf(reason -> reason.question() == Question.STATUS && reason.answer() == Answer.FITS);
             reasons.add(new Reason(Question.STATUS, Answer.DIFFERS, OPENED, first.openedOn()));
         });
+        if (isHeld(facts) && reasons.stream().noneMatch(reason -> reason.detail().equals(HELD))) {
+            reasons.add(new Reason(Question.STATUS, Answer.NOT_CHECKED, HELD, ""));
+        }
         return new VerdictRules(state(facts, reasons), List.copyOf(reasons));
+    }
+
+    /** A hold says nothing more about an item that is recalled, or that should not be on the market at all. */
+    private static boolean isHeld(VerdictItemFacts facts) {
+        return facts.held() && facts.recall().isEmpty() && Set.of(ItemState.RELEASED, ItemState.SOLD, ItemState.CONSUMED).contains(facts.status());
     }
 
     /** A sold item stays SOLD. A loss or an expiry is the graver news, so it stays a MISMATCH. */
@@ -181,9 +192,11 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
         };
     }
 
-    /** The status fits only while all shown parts are in order and the holder is authorised. */
+    /** The status fits only while the item is not on hold, all shown parts are in order, and the holder is authorised. */
     private static Reason released(VerdictItemFacts facts) {
-        if (facts.isInside(PublicPartView.Condition.RECALLED)) {
+        if (facts.held()) {
+            return new Reason(Question.STATUS, Answer.NOT_CHECKED, HELD, "");
+        } else if (facts.isInside(PublicPartView.Condition.RECALLED)) {
             return new Reason(Question.STATUS, Answer.NOT_CHECKED, PART_RECALLED, "");
         } else if (facts.isInside(PublicPartView.Condition.HELD)) {
             return new Reason(Question.STATUS, Answer.NOT_CHECKED, PART_HELD, "");

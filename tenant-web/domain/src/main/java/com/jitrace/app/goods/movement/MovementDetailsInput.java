@@ -13,6 +13,7 @@ import java.util.Map;
  * @param values as typed, by {@code pack.attribute}
  * @param scanned the items that were named by their own codes, which shows that somebody had them in hand. Item numbers are public,
  *     and a unit's label says nothing of items that have left it.
+ * @param alreadyHappened whether it is a sale that is reported afterwards, so that no refusal can prevent it
  * @param earlier the steps of the same list, which no table has yet
  */
 public record MovementDetailsInput(
@@ -20,9 +21,9 @@ public record MovementDetailsInput(
         String lot,
         LotDates days,
         Map<String, String> values,
-        ItemSet scanned,
+        ItemSet scanned, boolean alreadyHappened,
         AcceptedItemSteps earlier) {
 
     static final MovementDetailsInput NONE =
-            new MovementDetailsInput("", "", LotDates.NONE, Map.of(), ItemSet.NONE, new AcceptedItemSteps());
+            new MovementDetailsInput("", "", LotDates.NONE, Map.of(), ItemSet.NONE, false, new AcceptedItemSteps());
 }

@@ -19,7 +19,7 @@ import java.util.Set;
 record MovementRuleInput(
         MovementAction action,
         Optional<PlaceInput> where,
-        Optional<LocalDate> day,
+        Optional<LocalDate> day, boolean alreadyHappened,
         Map<String, String> values,
         Set<String> products) {
 
@@ -41,7 +41,7 @@ record MovementRuleInput(
                 withCity ? where : where.map(place -> new PlaceInput(place.region(), "")),
                 where.filter(place -> one.step.act() == AuthorisableAct.SELL)
                         .map(place -> one.earlierDay.orElse(TimeZones.day(one.at, place.region()))),
-                forPacks ? one.step.values() : Map.of(),
+                one.alreadyHappened, forPacks ? one.step.values() : Map.of(),
                 // equal values can pass for one product and fail for another
                 forPacks
                                 && (one.action() instanceof MovementAction.PackStep
@@ -68,8 +68,7 @@ record MovementRuleInput(
                 release.lot().orElse(""),
                 release.days(),
                 values,
-                scanned(steps),
-                earlier);
+                scanned(steps), alreadyHappened, earlier);
         return IndependentStepGroup.grouped(shares, this::addressee).entrySet().stream()
                 .map(to -> new Movement(
                         Movement.Procedure.PLAIN, action.act(), where, to.getValue(), to.getKey(), day, input))

@@ -32,6 +32,9 @@ final class PlannedStep {
     /** The day of a reported sale that is older than an entry may be. */
     final Optional<LocalDate> earlierDay;
 
+    /** Whether it is a sale that is reported afterwards: for a partner, or by a till that was offline. */
+    final boolean alreadyHappened;
+
     /** The items that it names one by one. */
     final List<SelectionBrandShare> namedItems;
 
@@ -72,6 +75,7 @@ final class PlannedStep {
                 .filter(place -> step.isReportedSale() && !MovementTimeLimits.isRecent(stated, now))
                 .map(place -> TimeZones.day(stated, place.region()));
         this.at = earlierDay.isPresent() ? now : stated;
+ this.alreadyHappened = step.isReportedSale() || (action instanceof MovementAction.Sell && MovementTimeLimits.isPast(stated, now));
         this.namedItems = namedItems;
         this.namedUnits = namedUnits;
     }
@@ -81,6 +85,7 @@ final class PlannedStep {
         this.action = action;
         this.earlierDay = whole.earlierDay;
         this.at = whole.at;
+ this.alreadyHappened = whole.alreadyHappened;
         this.namedItems = namedItems;
         this.namedUnits = List.of();
     }

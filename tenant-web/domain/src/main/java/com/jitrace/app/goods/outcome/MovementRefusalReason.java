@@ -45,6 +45,10 @@ public enum MovementRefusalReason {
     RECALLED,
     /** They are recalled, and are to be shipped to somebody from whom they did not come. */
     ONLY_BACK,
+    /** Their brand holds them back. */
+    ON_HOLD,
+    /** Their brand has marked them as lost or stolen. */
+    LOST,
     /** Their lot has expired. */
     EXPIRED,
     /** They are to get another lot, and their present one is recalled. */

@@ -11,6 +11,6 @@ class PartHoldTables implements TableOwner {
 
     @Override
     public List<DatabaseTable> tables() {
-        return List.of(DatabaseTable.ofOrganisation("part_hold").exported());
+        return List.of(DatabaseTable.ofOrganisation("part_hold").exported().versioned());
     }
 }

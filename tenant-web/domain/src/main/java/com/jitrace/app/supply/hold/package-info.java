@@ -1,7 +1,7 @@
 /**
- * Stores which parts must not be used, and finds the held and recalled ones among runs of items.
+ * Stores which goods are held back, and answers which items are stopped and which parts must not be used.
  *
- * <p>receiving, quality → <b>hold</b> → assembly
+ * <p>receiving, quality → <b>hold</b> → movements, assembly, verdicts, tills
  */
 @NullMarked
 package com.jitrace.app.supply.hold;

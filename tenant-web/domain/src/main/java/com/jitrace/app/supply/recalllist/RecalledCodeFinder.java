@@ -6,8 +6,10 @@ import com.jitrace.app.goods.adoption.AdoptedBatchQueries;
 import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.supply.hold.StoppedGoodsFinder;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecalledItemQueries;
@@ -24,14 +26,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
-/** Finds a brand's recalled codes. Thousands of tills ask every minute, so the result is kept until the record changes. */
+/** Finds the codes that a brand's tills must not sell: recalled, held, lost and stolen ones. Thousands of tills ask every minute, so the result is kept until the record changes. */
 @ApplicationScoped
 class RecalledCodeFinder {
     private static final int FILTER_ITEMS_MAX = 1_000_000;
     private static final long KEPT_BYTES_MAX = 32L << 20;
     private static final int ENTRY_BYTES_MIN = 4_096;
 
-    /** A recall or its lifting shows at once. Goods that join a recalled lot or unit show within this time. */
+    /** A recall, hold or mark shows at once, and so does its lifting. Goods that join such a lot or unit show within this time. */
     private static final Duration MOVEMENTS_SHOW_WITHIN = Duration.ofMinutes(1);
 
     /**
@@ -40,8 +42,7 @@ class RecalledCodeFinder {
      * @param items those in the filter, by batch
      */
     record Snapshot(
-            ReadModelCursor cursor,
-            long readAt,
+            ReadModelCursor cursor, StoppedGoodsFinder.InForce stops, long readAt,
             List<String> batches,
             List<String> unlisted,
             Map<String, BitSet> items,
@@ -67,6 +68,7 @@ class RecalledCodeFinder {
     private final AdoptedBatchQueries adoptedBatchQueries;
     private final CodeBatchRepository codeBatchRepository;
     private final RecalledItemQueries recalledItemQueries;
+    private final StoppedGoodsFinder stoppedGoodsFinder;
 
     @Inject
     RecalledCodeFinder(
@@ -76,7 +78,8 @@ class RecalledCodeFinder {
             Clock clock,
             AdoptedBatchQueries adoptedBatchQueries,
             CodeBatchRepository codeBatchRepository,
-            RecalledItemQueries recalledItemQueries) {
+            RecalledItemQueries recalledItemQueries, StoppedGoodsFinder stoppedGoodsFinder) {
+        this.stoppedGoodsFinder = stoppedGoodsFinder;
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.itemCodeAccessService = itemCodeAccessService;
@@ -88,10 +91,11 @@ class RecalledCodeFinder {
 
     Snapshot of(OrganisationId brand) {
         ReadModelCursor now = databases.readOnly(brand, readModelQueries::cursor);
-        return kept.asMap()
+        StoppedGoodsFinder.InForce stops = databases.readOnly(brand, stoppedGoodsFinder::inForce);
+return kept.asMap()
                 .compute(
                         brand,
-                        (key, old) -> old != null && isCurrent(old, now)
+                        (key, old) -> old != null && old.stops().equals(stops) && isCurrent(old, now)
                                 ? old
                                 : databases.inTransaction(brand, () -> read(brand, Optional.ofNullable(old))));
     }
@@ -110,8 +114,8 @@ class RecalledCodeFinder {
         Map<String, BitSet> items = new TreeMap<>();
         Set<String> adopted = adoptedBatchQueries.batches();
         int room = FILTER_ITEMS_MAX;
-        for (Map.Entry<String, BitSet> batch :
-                new TreeMap<>(recalledItemQueries.of(List.copyOf(sizes.keySet()))).entrySet()) {
+        StoppedGoodsFinder.InForce stops = stoppedGoodsFinder.inForce();
+        for (Map.Entry<String, BitSet> batch : unsaleable(sizes.keySet(), stops).entrySet()) {
             // a serial does not begin with its batch, so it is listed beside its code
             int count = batch.getValue().cardinality() * (adopted.contains(batch.getKey()) ? 2 : 1);
             if (!adopted.contains(batch.getKey()) && count == sizes.getOrDefault(batch.getKey(), 0L)) {
@@ -126,7 +130,14 @@ class RecalledCodeFinder {
         RecalledCodeFilter filter = old.filter(before -> before.items().equals(items))
                 .map(Snapshot::filter)
                 .orElseGet(() -> filter(brand, items));
-        return new Snapshot(cursor, clock.millis(), batches, unlisted, items, filter);
+        return new Snapshot(cursor, stops, clock.millis(), batches, unlisted, items, filter);
+    }
+
+    private Map<String, BitSet> unsaleable(Set<String> ownBatches, StoppedGoodsFinder.InForce stops) {
+        Map<String, BitSet> all = new TreeMap<>(recalledItemQueries.of(List.copyOf(ownBatches)));
+        ItemSet stopped = stoppedGoodsFinder.heldOrLost(stops);
+        stopped.refs().stream().filter(ownBatches::contains).forEach(ref -> all.computeIfAbsent(ref, first -> new BitSet()).or(stopped.indices(ref)));
+        return all;
     }
 
     private RecalledCodeFilter filter(OrganisationId brand, Map<String, BitSet> items) {

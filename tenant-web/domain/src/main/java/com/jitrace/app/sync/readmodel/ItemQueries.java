@@ -77,6 +77,11 @@ public class ItemQueries {
         return Sql.of("EXISTS (SELECT 1 FROM rm_run r WHERE r.lot = " + lotColumn + " AND r.ref IN (?))", refs);
     }
 
+    /** The rows {@code lot, ref, first_index, last_index} of all items, for a join by their lot. */
+    public static Sql rangesWithLot() {
+        return Sql.of("SELECT lot, ref, first_index, last_index FROM rm_run");
+    }
+
     /** The lots with a recall in force, for {@code IN (?)}. */
     public static Sql recalledLots() {
         return Sql.of("SELECT target FROM rm_recall WHERE scope = 'lot' AND lifted_at = 0");

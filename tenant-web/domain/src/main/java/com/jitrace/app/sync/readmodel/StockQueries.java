@@ -74,6 +74,20 @@ public class StockQueries {
     }
 
     /**
+     * The rows {@code cause, ref, first_index, last_index, places, holder} of the sales of some items. The holder is their seller.
+     *
+     * @param items rows with {@code cause, ref, first_index, last_index}, and the time {@code since} when sales count
+     */
+    public static Sql soldAmong(Sql items) {
+        return Sql.of("""
+                SELECT i.cause, e.ref, GREATEST(e.first_index, i.first_index) AS first_index, LEAST(e.last_index, i.last_index) AS last_index,
+                  e.region AS places, ? AS holder
+                FROM (?) i JOIN rm_event e ON e.ref = i.ref AND e.act = 'sell'
+                  AND e.first_index <= i.last_index AND e.last_index >= i.first_index AND e.block_time > i.since""",
+                Sql.of(ReturnByNonSellerQueries.SELLER), items);
+    }
+
+    /**
      * The rows {@code leaf_index, entry, author, to_party, shipped_at, ref, first_index, last_index, via_unit} of a brand's recent shipments from batches
      * of which some items are still on their way to that party. A gate keeps parts out of the stock by a shipment to itself, which is left out.
      */

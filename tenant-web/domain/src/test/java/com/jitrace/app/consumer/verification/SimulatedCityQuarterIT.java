@@ -167,6 +167,7 @@ class SimulatedCityQuarterIT {
                 Optional.empty(),
                 journey,
                 List.of(),
+false,
                 Optional.empty(),
                 Optional.empty(),
                 territories.wayOf(state, journey, false, GoodsMarkKind.NONE),

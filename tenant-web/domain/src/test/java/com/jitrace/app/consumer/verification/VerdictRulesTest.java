@@ -338,6 +338,7 @@ class VerdictRulesTest {
                 sheet,
                 journey,
                 inside,
+false,
                 sale,
                 recall,
                 territories.wayOf(state, journey, missing, goodsMark),

@@ -38,10 +38,9 @@ class MovementRuleQueries {
         this.movementStepQueries = movementStepQueries;
     }
 
-    /** Judged in the brand's read model, which has every step. */
+    /** Whether a shipment stays with its sender or goes back. Judged in the brand's read model, which has every step. */
     boolean isBack(ItemRangeOrUnit goods, String sender, String addressee) {
-        if (readModelQueries
-                .batch(goods.ref())
+        if (addressee.isEmpty() || addressee.equals(sender) || readModelQueries.batch(goods.ref())
                 .filter(batch -> batch.brand().equals(addressee))
                 .isPresent()) {
             return true;

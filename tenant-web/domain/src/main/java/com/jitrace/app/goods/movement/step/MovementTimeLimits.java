@@ -17,7 +17,15 @@ public final class MovementTimeLimits {
     /** A spreadsheet's count of days, in a cell without a format. */
     private static final Pattern DAYS = Pattern.compile("[0-9]{5}(\\.[0-9]{1,20})?");
 
+    /** A till that is online states a time too. Within this age, its buyer is taken to be at the counter still. */
+    private static final Duration PRESENT_AGE_MAX = Duration.ofMinutes(1);
+
     private MovementTimeLimits() {}
+
+    /** Whether a step with this time is over, and is only reported now. */
+    public static boolean isPast(long millis, long now) {
+        return now - millis > PRESENT_AGE_MAX.toMillis();
+    }
 
     public static boolean isRecent(long millis, long now) {
         return millis <= now && millis >= now - AGE_MILLIS_MAX;

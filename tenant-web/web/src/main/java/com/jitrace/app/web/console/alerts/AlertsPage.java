@@ -47,7 +47,7 @@ public class AlertsPage {
                         FAR_REGISTRATION,
                         FAR_CHECK_REGISTRATION,
                         UNRELEASED_REGISTRATION -> "twin";
-                case DIVERSION, SALES_ABROAD, REFUSED_ATTEMPT, FOREIGN_RETURN, ENDED_PARTNER -> "turn";
+                case DIVERSION, SALES_ABROAD, REFUSED_ATTEMPT, FOREIGN_RETURN, HELD_GOODS_SOLD, ENDED_PARTNER -> "turn";
                 case NOT_ARRIVED,
                         IMPLAUSIBLE_WAY,
                         LATE_SHIPMENT,

@@ -99,7 +99,8 @@ class PrintedLotsIT {
         try (InputStream migration = Objects.requireNonNull(getClass().getResourceAsStream("/db/organisation/V180__printed_lots.sql"))) {
             execute(Sql.of(new String(migration.readAllBytes(), StandardCharsets.UTF_8)));
         }
-        APPLICATION.upkeep();
+        // a start wakes the listeners; here another event does
+BRAND.product("Green tea");
         APPLICATION.settleAndPublish();
 
         assertThat(recalled()).containsExactly(0, 1, 2, 3, 9);

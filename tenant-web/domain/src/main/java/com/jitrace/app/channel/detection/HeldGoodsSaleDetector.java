@@ -1,0 +1,53 @@
+package com.jitrace.app.channel.detection;
+
+import com.jitrace.app.channel.alert.AlertFinding;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.AlertStrength;
+import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.supply.hold.HeldGoodsSaleQueries;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Finds goods that were sold in spite of a hold, in the caller's transaction on the brand's database. The subject is the id of the hold. */
+@Dependent
+class HeldGoodsSaleDetector {
+
+    private final HeldGoodsSaleQueries heldGoodsSaleQueries;
+    private final AlertNameQueries alertNameQueries;
+
+    @Inject
+    HeldGoodsSaleDetector(HeldGoodsSaleQueries heldGoodsSaleQueries, AlertNameQueries alertNameQueries) {
+        this.heldGoodsSaleQueries = heldGoodsSaleQueries;
+        this.alertNameQueries = alertNameQueries;
+    }
+
+    List<AlertFinding> findings() {
+        return heldGoodsSaleQueries.all().stream()
+                .collect(Collectors.groupingBy(HeldGoodsSaleQueries.Sale::cause))
+                .values().stream()
+                .flatMap(sales -> alertNameQueries.product(sales.getFirst().ref()).map(product -> finding(product, sales)).stream())
+                .toList();
+    }
+
+    /** It names a partner only if that has made all the sales. */
+    private AlertFinding finding(String product, List<HeldGoodsSaleQueries.Sale> sales) {
+        HeldGoodsSaleQueries.Sale first = sales.getFirst();
+        ItemSet items = ItemSet.of(sales.stream()
+                .map(sale -> new ItemSet.Stretch(sale.ref(), new ItemStateRun.Span(sale.firstIndex(), sale.lastIndex())))
+                .toList());
+        boolean oneSeller = sales.stream().allMatch(sale -> sale.holder().equals(first.holder()));
+        List<String> places = sales.stream().map(HeldGoodsSaleQueries.Sale::places).filter(AreaHierarchy::known).distinct().toList();
+        return new AlertFinding(
+                AlertKind.HELD_GOODS_SOLD,
+                first.cause(),
+                AlertStrength.STRONG,
+                oneSeller ? alertNameQueries.partner(first.holder()) : "",
+                new AlertFinding.Goods(product, "", items.refs().size() == 1 ? first.ref() : "", -1),
+                new AlertFinding.Extent(items.count(), 1, places),
+                List.of());
+    }
+}
