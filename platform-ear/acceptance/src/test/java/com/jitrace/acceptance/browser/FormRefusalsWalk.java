@@ -53,7 +53,10 @@ final class FormRefusalsWalk {
                 .fill("product-name", "Of another brand")
                 .click("save-product")
                 .isRefused("06929876500015")
-                .shown("console-product-refused");
+                .shown("console-product-refused")
+                .fill("product-gtin", office.site.gtin(1))
+                .click("save-product")
+                .isRefused("This GTIN belongs to");
     }
 
     private void addFiles() {

@@ -96,6 +96,17 @@ public class ProductService {
                         () -> productRepository.findByGtin(read).map(Product::sheet)));
     }
 
+    /**
+     * The product that a form would replace by mistake: one with the typed GTIN, also a withdrawn one, that the form was not opened for.
+     *
+     * @param openedFor the GTIN of the product or draft that the form began with, or ""
+     */
+    public Optional<Product> otherWithGtin(String typed, String openedFor) {
+        return Gtin.read(typed)
+                .filter(gtin -> !Gtin.read(openedFor).equals(Optional.of(gtin)))
+                .flatMap(gtin -> unitOfWork.inTransaction(() -> productRepository.findByGtin(gtin)));
+    }
+
     /** Stores a catalogue that comes with the product, such as the demo's. Uploaded ones go through {@link CatalogueImporter}. */
     public Import take(String csv) {
         ImportTable table = ImportTable.parse(csv);

@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ProductServiceTest {
@@ -26,6 +27,24 @@ class ProductServiceTest {
                 .isEqualTo("Dry");
         take("gtin,name,description\n" + gtin + ",Riesling 2026,\n" + WINERY.gtin(4_001) + ",Kerner,Sweet\n");
         assertThat(stored(gtin).description()).isEqualTo("Dry");
+    }
+
+    @Test
+    void aFormThatWasNotOpenedForAProductIsToldWhoseGtinItHas() {
+        String gtin = WINERY.gtin(4_002);
+        take("gtin,name\n" + gtin + ",Silvaner\n");
+
+        assertThat(other(gtin.substring(1), "")).as("a new product").contains("Silvaner");
+        assertThat(other(gtin, WINERY.gtin(4_003)))
+                .as("a draft with a changed GTIN")
+                .contains("Silvaner");
+        assertThat(other(gtin.substring(1), gtin)).as("its own form").isEmpty();
+        assertThat(other(WINERY.gtin(4_003), "")).isEmpty();
+    }
+
+    private Optional<String> other(String typed, String openedFor) {
+        return WINERY.as(Role.BRAND_USER, () -> productService.otherWithGtin(typed, openedFor))
+                .map(Product::name);
     }
 
     @Test

@@ -81,6 +81,9 @@ public class ProductPage implements Serializable {
     /** The GTIN of the draft in the form, or "". */
     private String drafted = "";
 
+    /** The id of the product that has the typed GTIN already, or "". */
+    private String other = "";
+
     private boolean published;
     private transient @Nullable List<ProductPackForm> forms;
 
@@ -181,6 +184,13 @@ public class ProductPage implements Serializable {
             Function<ProductService.Described, String> next) {
         // also uploads a file that was chosen but not added yet
         boolean complete = pictures.finish() & files.finish();
+        Optional<Product> replaced = productService.otherWithGtin(gtin, published ? gtin : drafted);
+        other = replaced.map(Product::id).orElse("");
+        if (replaced.isPresent()) {
+            return consolePageContext.refuseAt(
+                    "gtin",
+                    consolePageContext.say("product.gtin-taken", replaced.get().name()));
+        }
         Optional<FieldFault> skuFault =
                 productCatalogue.skuFault(user.required().organisation(), gtin, sku);
         skuFault.ifPresent(fault -> consolePageContext.refuseAt("sku", fault.in(consolePageContext.text())));
@@ -275,6 +285,10 @@ public class ProductPage implements Serializable {
                                     sent.stateName());
                         })
                         .toList();
+    }
+
+    public String other() {
+        return other;
     }
 
     public boolean isNew() {
