@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.extension.PackFinding;
+import com.jitrace.app.goods.lot.MaterialMeasureUnit;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.AssemblyItemAndPartsState;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -103,8 +105,31 @@ public class AssemblyService {
         if (scanned.tooMuch()) {
             return new AsBuiltComparison(List.of(), List.of(new MovementRefusal("", "capture.too-many-items")));
         }
-        LotPiecePicker.Picked picked = picked(scanned, own -> lotPiecePicker.fromStock(own, scanned));
+        LotPiecePicker.Picked picked = pickedFromStock(scanned);
         return compare(look(picked), picked, whole, Optional.empty());
+    }
+
+    private LotPiecePicker.Picked pickedFromStock(Scanned scanned) {
+        Set<String> onBill = scanned.counted().isEmpty()
+                ? Set.of()
+                : assemblyBenchFactReader.look(scanned.item(), List.of(), List.of()).item().stream()
+                        .flatMap(item -> bill(item).lines().stream())
+                        .filter(line -> line.tracing() == TracingMode.LOT)
+                        .map(BillOfMaterialView.Line::part)
+                        .collect(Collectors.toSet());
+        return picked(scanned, own -> lotPiecePicker.fromStock(own, scanned, onBill));
+    }
+
+    /** The part numbers of which only coded pieces lie on the bench. Scanning them tells more than their lot's number would. */
+    private static Set<String> withCodes(AssemblyItemAndPartsState bench, BillOfMaterialView bill) {
+        return bill.lines().stream()
+                .filter(line -> line.unit() == MaterialMeasureUnit.PIECE)
+                .map(BillOfMaterialView.Line::part)
+                .filter(part -> bench.parts().stream()
+                                .anyMatch(piece -> piece.productId().equals(part))
+                        && bench.counted().stream()
+                                .noneMatch(some -> some.productId().equals(part)))
+                .collect(Collectors.toSet());
     }
 
     private LotPiecePicker.Picked picked(Scanned scanned, Function<Set<String>, LotPiecePicker.Picked> pick) {
@@ -136,7 +161,10 @@ public class AssemblyService {
                             .map(line -> new MovementRefusal(line.part(), "assembly.not-counted"))
                             .toList();
                     AsBuiltComparison built = withHistory(
-                                    AsBuiltComparison.of(bill.withCodesFor(picked.products()), bench, whole),
+                                    AsBuiltComparison.of(
+                                            bill.withCodesFor(picked.products()).withCodesFor(withCodes(bench, bill)),
+                                            bench,
+                                            whole),
                                     bench,
                                     item,
                                     where)
@@ -205,7 +233,7 @@ public class AssemblyService {
         if (scanned.tooMuch()) {
             return refused(new MovementRefusal("", "capture.too-many-items"));
         }
-        LotPiecePicker.Picked picked = picked(scanned, own -> lotPiecePicker.fromStock(own, scanned));
+        LotPiecePicker.Picked picked = pickedFromStock(scanned);
         AssemblyItemAndPartsState bench = look(picked);
         AsBuiltComparison built = compare(bench, picked, whole, where);
         RecordingResult recorded = built.refusals().isEmpty() && bench.item().isPresent()
@@ -243,7 +271,9 @@ public class AssemblyService {
             return new RecordingResult.NotRecorded(alone.refusals());
         }
         LotPiecePicker.Picked picked = picked(
-                scanned, own -> lotPiecePicker.fromItem(scanned, alone.item().get()));
+                scanned,
+                own -> lotPiecePicker.fromItem(
+                        scanned, alone.item().get(), alone.inside().keySet()));
         AssemblyItemAndPartsState bench = look(picked);
         List<MovementRefusal> refusals = new ArrayList<>(bench.refusals());
         refusals.addAll(picked.refusals());

@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.lot.LotRepository;
+import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.AssemblyItemAndPartsState;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
@@ -77,14 +78,19 @@ class LotPiecePicker {
         return Set.copyOf(organisationDirectory.partyIds(self));
     }
 
-    /** Picks the first usable pieces in the stock of these parties. */
-    Picked fromStock(Set<String> own, AssemblyService.Scanned scanned) {
-        return pick(scanned, ref -> usable(own, ref));
+    /**
+     * Picks the first usable pieces in the stock of these parties.
+     *
+     * @param onBill the part numbers that the item can take
+     */
+    Picked fromStock(Set<String> own, AssemblyService.Scanned scanned, Set<String> onBill) {
+        return pick(scanned, onBill, ref -> usable(own, ref));
     }
 
     /** Picks pieces that are in the item. */
-    Picked fromItem(AssemblyService.Scanned scanned, AssemblyItemAndPartsState.Piece item) {
-        return pick(scanned, ref -> {
+    Picked fromItem(
+            AssemblyService.Scanned scanned, AssemblyItemAndPartsState.Piece item, Set<String> partNumbersInside) {
+        return pick(scanned, partNumbersInside, ref -> {
             BitSet inside = new BitSet();
             partQueries
                     .partsFromBatch(item.ref(), item.index(), ref)
@@ -93,17 +99,17 @@ class LotPiecePicker {
         });
     }
 
-    private Picked pick(AssemblyService.Scanned scanned, Function<String, BitSet> source) {
+    /** @param meant the part numbers whose lots go before others with the same number */
+    private Picked pick(AssemblyService.Scanned scanned, Set<String> meant, Function<String, BitSet> source) {
         List<ItemReference> parts = new ArrayList<>();
         List<AssemblyRecorder.Amount> counted = new ArrayList<>();
         Set<String> products = new HashSet<>();
         List<MovementRefusal> refusals = new ArrayList<>();
         Map<String, BitSet> available = new HashMap<>();
         for (AssemblyRecorder.Amount amount : scanned.counted()) {
-            List<StoredPartRecord> records = amount.quantity() > 0
-                            && lotRepository.labelled(amount.lot().trim()).isEmpty()
-                    ? partRepository.numbered(amount.lot().trim())
-                    : List.of();
+            List<ProductionLot> ownLots = lotRepository.labelled(amount.lot().trim());
+            List<StoredPartRecord> records =
+                    amount.quantity() > 0 ? records(amount.lot().trim(), ownLots, meant) : List.of();
             if (records.isEmpty()) {
                 counted.add(amount);
                 continue;
@@ -128,10 +134,11 @@ class LotPiecePicker {
                 }
             }
             if (records.stream()
-                            .map(record -> record.authorParty() + record.productId())
-                            .distinct()
-                            .count()
-                    > 1) {
+                                    .map(record -> record.authorParty() + record.productId())
+                                    .distinct()
+                                    .count()
+                            > 1
+                    || ownLots.stream().anyMatch(lot -> meant.contains(lot.productId()))) {
                 refusals.add(new MovementRefusal(amount.lot(), "assembly.several-lots"));
             } else if (parts.size() < wanted) {
                 refusals.add(new MovementRefusal(amount.lot(), "assembly.lot-short"));
@@ -139,6 +146,16 @@ class LotPiecePicker {
         }
         return new Picked(
                 new AssemblyService.Scanned(scanned.item(), scanned.parts(), counted), parts, products, refusals);
+    }
+
+    /** The records of the suppliers' lots that a number means; none if it means an own lot. */
+    private List<StoredPartRecord> records(String number, List<ProductionLot> ownLots, Set<String> meant) {
+        List<StoredPartRecord> all = partRepository.numbered(number);
+        List<StoredPartRecord> fitting = all.stream()
+                .filter(record -> meant.contains(record.productId())
+                        && ownLots.stream().noneMatch(lot -> lot.productId().equals(record.productId())))
+                .toList();
+        return fitting.isEmpty() && ownLots.isEmpty() ? all : fitting;
     }
 
     private BitSet usable(Set<String> own, String ref) {

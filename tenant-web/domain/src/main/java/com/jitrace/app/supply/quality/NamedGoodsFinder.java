@@ -59,6 +59,11 @@ class NamedGoodsFinder {
     Search find(OrganisationId self, String typed, Set<String> makers) {
         String text = typed.trim();
         Optional<TraceOrigin> origin = traceService.find(text);
+        // a supplier has a party for each of its manufacturers, so only its records can tell whether a number is
+        // ambiguous
+        if (origin.isEmpty() && makers.isEmpty() && !traceService.choices(text).isEmpty()) {
+            return new Several();
+        }
         return databases.inTransaction(self, () -> {
             List<StoredPartRecord> records = supplyShipmentRepository.withoutStandIns(partRepository.numbered(text));
             boolean lot = origin.filter(found -> !found.lot().isEmpty()).isPresent();

@@ -2,6 +2,7 @@ package com.jitrace.app.supply.recall;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.trace.LotChoice;
 import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.supply.trace.TraceService;
 import com.jitrace.chain.entry.BatchItems;
@@ -75,6 +76,11 @@ public class AssemblyRecallService {
                 .find(of)
                 .map(origin -> ask(origin, notice, NONE))
                 .orElseGet(() -> new NotAsked("recall.unknown-goods"));
+    }
+
+    /** The lots among which to choose, if a request was refused because its number fits several. */
+    public List<LotChoice> choices(String of) {
+        return traceService.choices(of);
     }
 
     /** The same for goods that were already found. All requests and the occasion's writes are one transaction. */

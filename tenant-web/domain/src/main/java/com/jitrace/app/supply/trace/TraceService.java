@@ -1,12 +1,16 @@
 package com.jitrace.app.supply.trace;
 
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,6 +26,9 @@ public class TraceService {
     private final WhereUsedFinder whereUsedFinder;
     private final TraceReader reader;
     private final CurrentUser user;
+    private final PartyNameLookup partyNameLookup;
+    private final ProductNameService productNameService;
+    private final ProductCatalogue productCatalogue;
 
     @Inject
     TraceService(
@@ -29,7 +36,13 @@ public class TraceService {
             AssemblyLinkFinder assemblyLinkFinder,
             WhereUsedFinder whereUsedFinder,
             TraceReader reader,
-            CurrentUser user) {
+            CurrentUser user,
+            PartyNameLookup partyNameLookup,
+            ProductNameService productNameService,
+            ProductCatalogue productCatalogue) {
+        this.productCatalogue = productCatalogue;
+        this.productNameService = productNameService;
+        this.partyNameLookup = partyNameLookup;
         this.origins = origins;
         this.assemblyLinkFinder = assemblyLinkFinder;
         this.whereUsedFinder = whereUsedFinder;
@@ -68,6 +81,33 @@ public class TraceService {
     /** The start of a trace; empty when this organisation knows no such goods. */
     public Optional<TraceOrigin> find(String typed) {
         return origins.find(user.required().organisation(), typed);
+    }
+
+    /** The meanings of a number for which {@link #find} is empty because it fits several lots; otherwise none. */
+    public List<LotChoice> choices(String typed) {
+        SignedInUser who = user.required();
+        List<NumberedLotFinder.Lot> lots = origins.ambiguousLots(who.organisation(), typed);
+        List<LotChoice> choices = new ArrayList<>();
+        for (NumberedLotFinder.Lot lot : lots) {
+            String product = productCatalogue
+                    .find(who.organisation(), lot.product())
+                    .map(Product::name)
+                    .or(() -> lot.items().refs().stream().findFirst().flatMap(productNameService::find))
+                    .orElse("");
+            choices.add(new LotChoice(
+                    lot.reference(),
+                    product,
+                    lot.maker().isEmpty() ? who.organisationName() : partyNameLookup.of(lot.maker()),
+                    lot.items().count()));
+        }
+        if (!lots.isEmpty() && NumberedLotFinder.canBeJoined(lots)) {
+            choices.add(new LotChoice(
+                    NumberedLotFinder.ALL + typed.trim(),
+                    "",
+                    "",
+                    choices.stream().mapToLong(LotChoice::items).sum()));
+        }
+        return choices;
     }
 
     /** Everything that contains these goods, in numbers; the caller has checked that the organisation may see them. */

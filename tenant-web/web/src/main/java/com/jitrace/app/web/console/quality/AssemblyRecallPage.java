@@ -2,10 +2,12 @@ package com.jitrace.app.web.console.quality;
 
 import com.jitrace.app.supply.recall.AssemblyRecallService;
 import com.jitrace.app.supply.recall.RecallNotice;
+import com.jitrace.app.supply.trace.LotChoice;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,12 @@ public class AssemblyRecallPage {
             return consolePageContext.refuse(consolePageContext.say("recalls.words", RecallRequestPage.CHARACTERS_MAX));
         }
         AssemblyRecallService.Asking asking = assemblyRecallService.ask(of.trim(), notice.get());
+        List<LotChoice> choices =
+                asking instanceof AssemblyRecallService.NotAsked ? assemblyRecallService.choices(of) : List.of();
+        if (!choices.isEmpty()) {
+            return consolePageContext.refuse(
+                    consolePageContext.say("trace.several-lots", LotChoice.listed(choices, consolePageContext.text())));
+        }
         return asking instanceof AssemblyRecallService.Asked asked
                 ? consolePageContext.go(
                         "recalls",

@@ -5,6 +5,7 @@ import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.trace.FaultImpactSummary;
 import com.jitrace.app.supply.trace.ItemStateCounts;
+import com.jitrace.app.supply.trace.LotChoice;
 import com.jitrace.app.supply.trace.Trace;
 import com.jitrace.app.supply.trace.TraceAffectedItemCountService;
 import com.jitrace.app.supply.trace.TraceNode;
@@ -60,6 +61,7 @@ public class TracePage {
     // cached, because Faces asks for a list several times
     private final Map<Integer, Row> rowsByNode = new HashMap<>();
     private @Nullable List<Step> way;
+    private @Nullable List<LotChoice> choices;
     private @Nullable TreeNode<Row> tree;
     private @Nullable List<GateDecisionsView.Line> decisions;
     private @Nullable List<PartRecordsView.Row> recorded;
@@ -118,6 +120,14 @@ public class TracePage {
 
     public boolean isOfOtherKeyboard() {
         return ScannedLabelText.suggestsOtherKeyboard(of());
+    }
+
+    /** The lots among which to choose, if the number fits several. */
+    public List<LotChoice> choices() {
+        if (choices == null) {
+            choices = isAsked() && trace().isEmpty() ? traceService.choices(of()) : List.of();
+        }
+        return choices;
     }
 
     public boolean isFound() {

@@ -15,6 +15,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
 import java.io.BufferedWriter;
@@ -27,6 +28,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.jspecify.annotations.Nullable;
 
 /** Traces what is built into what. */
@@ -36,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
 public class TraceResource {
     private static final String GOODS =
-            "An item (its code, link or name like 7F3KQ/12), a batch (7F3KQ) or a lot (its label or id)";
+            "An item (its code, link or name like 7F3KQ/12), a batch (7F3KQ) or a lot (its number or id). A number that fits lots of several makers gets 422 with the texts that name them.";
 
     public record TraceAnswer(
             String of,
@@ -75,23 +77,29 @@ public class TraceResource {
     @GET
     @Path("back")
     @Operation(operationId = "traceBack", summary = "Trace back to parts and makers")
+    @APIResponseSchema(value = TraceAnswer.class, responseCode = "200")
+    @APIResponse(responseCode = "422", ref = "Refused")
     public TraceAnswer back(@QueryParam("of") @Parameter(required = true, description = GOODS) @Nullable String of) {
-        return TraceAnswer.of(traceService.readBack(named(of)).orElseThrow(RequestValidation::notFound), sources);
+        return TraceAnswer.of(traceService.readBack(named(of)).orElseThrow(() -> unnamed(of)), sources);
     }
 
     @GET
     @Path("forward")
     @Operation(operationId = "traceForward", summary = "Trace forward to what contains it")
+    @APIResponseSchema(value = TraceAnswer.class, responseCode = "200")
+    @APIResponse(responseCode = "422", ref = "Refused")
     public TraceAnswer forward(@QueryParam("of") @Parameter(required = true, description = GOODS) @Nullable String of) {
-        return TraceAnswer.of(traceService.readForward(named(of)).orElseThrow(RequestValidation::notFound), sources);
+        return TraceAnswer.of(traceService.readForward(named(of)).orElseThrow(() -> unnamed(of)), sources);
     }
 
     @GET
     @Path("reach")
     @Operation(operationId = "getTraceReach", summary = "Count how far goods have spread")
+    @APIResponseSchema(value = WhereUsedTotals.class, responseCode = "200")
+    @APIResponse(responseCode = "422", ref = "Refused")
     public WhereUsedTotals reach(
             @QueryParam("of") @Parameter(required = true, description = GOODS) @Nullable String of) {
-        return WhereUsedTotals.of(traceService.readReach(named(of)).orElseThrow(RequestValidation::notFound));
+        return WhereUsedTotals.of(traceService.readReach(named(of)).orElseThrow(() -> unnamed(of)));
     }
 
     @GET
@@ -105,14 +113,19 @@ public class TraceResource {
             responseCode = "200",
             description = "One row for each item",
             content = @Content(mediaType = "text/csv"))
+    @APIResponse(responseCode = "422", ref = "Refused")
     public Response affected(@QueryParam("of") @Parameter(required = true, description = GOODS) @Nullable String of) {
         return affectedItemListService
-                .csv(traceService.find(named(of)).orElseThrow(RequestValidation::notFound))
+                .csv(traceService.find(named(of)).orElseThrow(() -> unnamed(of)))
                 .map(TraceResource::download)
                 .orElseGet(() -> RestResponses.refused(
                         "NOT_LISTED",
                         "No list was made",
                         List.of(RestResponses.Fault.of("of", "trace.affected-too-many"))));
+    }
+
+    private WebApplicationException unnamed(@Nullable String of) {
+        return UnnamedGoodsResponses.of(traceService.choices(named(of)));
     }
 
     private static Response download(AffectedItemListService.AffectedTable table) {

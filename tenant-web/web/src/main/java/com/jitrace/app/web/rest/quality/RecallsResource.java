@@ -9,6 +9,7 @@ import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.supply.recall.RecallService;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
+import com.jitrace.app.web.rest.assembly.UnnamedGoodsResponses;
 import com.jitrace.app.web.rest.quality.RecallTextFields.RecallTranslation;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.IndexRanges;
@@ -196,7 +197,8 @@ public class RecallsResource {
             case AssemblyRecallService.NotAsked not
             when not.code().equals("recall.too-much") ->
                 RestResponses.refused("TOO_MUCH", "Nothing was asked", List.of(RestResponses.Fault.of("", not.code())));
-            case AssemblyRecallService.NotAsked not -> throw RequestValidation.notFound();
+            case AssemblyRecallService.NotAsked not ->
+                throw UnnamedGoodsResponses.of(assemblyRecallService.choices(request.of()));
         };
     }
 
@@ -219,8 +221,10 @@ public class RecallsResource {
                 Response.accepted(new RecallAnswer(asked.approvalId(), RecallEffect.of(asked.effect())))
                         .location(URI.create("/api/v1/approvals/" + asked.approvalId()))
                         .build();
-            case RecallService.NotAsked not when not.code().equals("recall.unknown-goods") -> throw RequestValidation.notFound();
-            case RecallService.NotAsked not -> RestResponses.refused("NO_GOODS", "Nothing was asked", List.of(RestResponses.Fault.of("", not.code())));
+            case RecallService.NotAsked not
+            when not.code().equals("recall.unknown-goods") -> throw RequestValidation.notFound();
+            case RecallService.NotAsked not ->
+                RestResponses.refused("NO_GOODS", "Nothing was asked", List.of(RestResponses.Fault.of("", not.code())));
         };
     }
 

@@ -1,0 +1,133 @@
+package com.jitrace.app.web.rest.quality;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.web.rest.TestSupply;
+import com.jitrace.app.web.testing.Batch;
+import com.jitrace.app.web.testing.Body;
+import com.jitrace.app.web.testing.Reply;
+import com.jitrace.app.web.testing.TestBrand;
+import com.jitrace.app.web.testing.TestPartner;
+import jakarta.json.JsonString;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Lot numbers are not unique: an own lot, two suppliers' lots, and the parts of one heat can all have the same. */
+class SharedLotNumbersIT {
+
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static final TestBrand BRAND = TestBrand.fresh("Motor works");
+    private static final TestPartner FORGE = BRAND.newPartner("Forge");
+    private static final TestPartner FOUNDRY = BRAND.newPartner("Foundry");
+
+    private final Batch motors = BRAND.issued(BRAND.product("Motor"), 2);
+    private final String number = "H" + motors.ref();
+    private final Batch shafts = delivered(FORGE);
+
+    @Test
+    void anOwnLotDoesNotHideASuppliersLot() {
+        Batch chargers = BRAND.issued(BRAND.product("Charger"), 3);
+        BRAND.user.record("releases", chargers.all().and("lot", number));
+        bill(shafts);
+        BRAND.user.record("assemblies", counted(number));
+
+        Reply refused = BRAND.admin.post("recalls/contents", recall(number));
+        assertThat(refused.faults()).containsExactly("trace.several-lots");
+        assertThat(refused.text()).contains("Charger", "Shaft", "Forge", "lot:" + shafts.ref() + "/0");
+        assertThat(BRAND.admin.get("trace/forward?of=" + number).faults()).containsExactly("trace.several-lots");
+        assertThat(BRAND.admin
+                        .post(
+                                "quality-notices",
+                                Body.of("of", number)
+                                        .and("remedy", "Replace")
+                                        .and("severity", "MAJOR")
+                                        .and("words", "Cracks"))
+                        .faults())
+                .containsExactly("quality.several-lots");
+
+        BRAND.admin
+                .post("recalls/contents", recall("lot:" + shafts.ref() + "/0"))
+                .expect(202)
+                .object()
+                .getJsonArray("approvals")
+                .getValuesAs(JsonString::getString)
+                .forEach(BRAND::approve);
+        assertThat(List.of(motors.state(0), shafts.state(3), chargers.state(0)))
+                .containsExactly("RECALLED", "RECALLED", "OPEN");
+    }
+
+    @Test
+    void oneHeatFeedsSeveralPartsOfItsSupplier() {
+        Batch gears = delivered(FORGE);
+        bill(gears);
+
+        BRAND.user.record("assemblies", counted(number));
+
+        assertThat(BRAND.admin.get("trace/back?of=" + motors.code(0)).text())
+                .contains(gears.ref())
+                .doesNotContain(shafts.ref());
+        assertThat(recalledItems(number)).as("4 shafts, 4 gears and a motor").isEqualTo(9);
+    }
+
+    @Test
+    void theNumberOfTwoSuppliersIsAChoiceThatIncludesBoth() {
+        delivered(FOUNDRY);
+
+        assertThat(BRAND.admin.get("trace/reach?of=" + number).expect(422).text())
+                .contains("Forge", "Foundry", "all:" + number);
+        assertThat(recalledItems("all:" + number)).isEqualTo(8);
+    }
+
+    @Test
+    void whereTwoLotsOfABillShareANumberTheBenchTakesTheirCodes() {
+        Batch gears = delivered(FOUNDRY);
+        bill(shafts, gears);
+
+        assertThat(BRAND.user.post("assemblies", counted(number)).faults()).contains("assembly.several-lots");
+        BRAND.user.record(
+                "assemblies",
+                Body.of("item", motors.code(0))
+                        .and("parts", List.of(shafts.code(0), shafts.code(1), gears.code(2), gears.code(3))));
+    }
+
+    /** Four pieces of a new part number in the brand's stock, all of the lot with this test's number. */
+    private Batch delivered(TestPartner maker) {
+        TestSupply supply = TestSupply.drawn(BRAND, maker, 4);
+        IntStream.range(0, 4)
+                .forEach(index -> maker.supplier.record(
+                        "partrecords", supply.record(index, "S" + index).and("lot", number)));
+        maker.delivers(supply.parts().all());
+        BRAND.user.record("receipts", supply.parts().all());
+        return supply.parts();
+    }
+
+    private void bill(Batch... parts) {
+        List<Body> lines = Stream.of(parts)
+                .map(part -> Body.of("part", part.product()).and("quantity", 2).and("tracing", "LOT"))
+                .toList();
+        BRAND.admin
+                .post("assemblies/bills/" + motors.product(), Body.of("lines", lines))
+                .expect(201);
+        APPLICATION.settleAndPublish();
+    }
+
+    private Body counted(String lot) {
+        return Body.of("item", motors.code(0))
+                .and("counted", List.of(Body.of("lot", lot).and("quantity", 2)));
+    }
+
+    private static int recalledItems(String of) {
+        return BRAND.admin
+                .post("recalls/contents", recall(of))
+                .expect(202)
+                .object()
+                .getInt("items");
+    }
+
+    private static Body recall(String of) {
+        return Body.of("of", of).and("reason", "Cracks").and("remedy", "Return it");
+    }
+}
