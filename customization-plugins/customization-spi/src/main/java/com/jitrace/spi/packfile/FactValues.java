@@ -139,14 +139,7 @@ final class FactValues {
 
     private Optional<ProcessStep> last(String name) {
         List<String> endedBy = file.step(name).map(StepDefinition::endedBy).orElse(List.of());
-        for (ProcessStep earlier : item.steps().reversed()) {
-            if (earlier.name().equals(name)) {
-                return Optional.of(earlier);
-            } else if (endedBy.contains(earlier.name())) {
-                break;
-            }
-        }
-        return Optional.empty();
+        return new StepHistory<>(item.steps(), ProcessStep::name, ProcessStep::at).last(name, endedBy);
     }
 
     /** A return, or a shipment to a party that had the goods before the sender first got them, or to the brand. */

@@ -74,7 +74,7 @@ final class OwnRulesWalk implements AutoCloseable {
                 .click("save-rule");
         assertThat(page.getByTestId("sentence")).hasText(new String[] {
             "Final check, Shipment, Sale: if the product’s “Test pressure” has a value and the goods are not going back, stop, unless the last “Pressure test” was passed.",
-            "Receiving gate, Building a part in: if the product’s “Casting” is yes, stop, unless the file “EN 10204 certificate” is there.",
+            "Receiving gate, Building this item into a larger one: if the product’s “Casting” is yes, stop, unless the file “EN 10204 certificate” is there.",
             "Shipment: if the product’s “Test pressure” has a value and the country that the goods go to is United States, warn."
         });
 

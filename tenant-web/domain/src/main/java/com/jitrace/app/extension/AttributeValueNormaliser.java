@@ -3,6 +3,7 @@ package com.jitrace.app.extension;
 import com.jitrace.app.text.DayParser;
 import com.jitrace.app.text.NumberParser;
 import com.jitrace.app.text.SpellingNormaliser;
+import com.jitrace.app.text.TestResultParser;
 import com.jitrace.app.text.YesNoParser;
 import com.jitrace.spi.MessageBundle;
 import com.jitrace.spi.ProductAttribute;
@@ -45,7 +46,10 @@ final class AttributeValueNormaliser {
         String word = SpellingNormaliser.fold(typed);
         String meant = attribute.type() instanceof ValueType.YesNo
                         || choices(attribute).contains("yes")
-                ? YesNoParser.read(typed).map(yes -> yes ? "yes" : "no").orElse(word)
+                ? YesNoParser.read(typed)
+                        .or(() -> TestResultParser.read(typed))
+                        .map(yes -> yes ? "yes" : "no")
+                        .orElse(word)
                 : word;
         return choices(attribute).stream()
                 .filter(id -> SpellingNormaliser.fold(id).equals(meant)

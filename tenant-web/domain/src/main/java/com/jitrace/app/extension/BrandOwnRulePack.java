@@ -135,13 +135,17 @@ public final class BrandOwnRulePack {
                 || (step.equals(Act.RELEASE.id()) && pack.hasRulesAt(RuleDefinition.FINAL_CHECK));
     }
 
-    /** What a step keeps beside its typed values, so that later limits change no result. */
-    public Map<String, String> result(ProcessStep step, ItemContext item) {
+    /**
+     * What a step keeps beside its typed values, so that later limits change no result.
+     *
+     * @param failed whether its sender says that it was not passed
+     */
+    public Map<String, String> result(ProcessStep step, ItemContext item, boolean failed) {
         return file().step(step.name())
                 .filter(known -> !known.isOfPlatform() || known.hasLimits())
                 .map(known -> Map.of(
                         PREFIX + Facts.PASSED,
-                        pack.passes(step, item) ? "yes" : "no",
+                        !failed && pack.passes(step, item) ? "yes" : "no",
                         PREFIX + Facts.VERSION,
                         String.valueOf(version)))
                 .orElse(Map.of());

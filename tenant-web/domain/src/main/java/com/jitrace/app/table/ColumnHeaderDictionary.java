@@ -202,6 +202,13 @@ public enum ColumnHeaderDictionary implements Predicate<String> {
             "verkaufsdatum",
             "datedevente",
             "fechadeventa"),
+    TIME_OF_TEST(
+            CellValueKind.DAY,
+            "(test|inspection|measurement)(date(time)?|time)|(tested|inspected|measured)(on|at)",
+            "(检验|检测|测试|试验|测量)(日期|时间)",
+            "(pruf|test|mess)(datum|zeit(punkt)?)",
+            "(date|heure)(dessai|detest|dutest|decontrole)",
+            "(fecha|hora)de(ensayo|prueba|inspeccion)"),
     TIME_OF_SHIPMENT(
             CellValueKind.DAY,
             "(ship(ping|ment)?|d[ei]spatch)date|shipped(on|at)",

@@ -78,7 +78,9 @@ public enum AlertKind {
                     UNRELEASED_REGISTRATION,
                     TEST_PURCHASE -> "a.items * " + ITEMS_PER_CHECK;
             case ENDED_PARTNER,
-                    LOST_GOODS_RECORDED, HELD_GOODS_SOLD, REFUSED_ATTEMPT,
+                    LOST_GOODS_RECORDED,
+                    HELD_GOODS_SOLD,
+                    REFUSED_ATTEMPT,
                     FOREIGN_RETURN,
                     NOT_ARRIVED,
                     IMPLAUSIBLE_WAY,

@@ -56,7 +56,7 @@ class AlertItemRangeQueries {
             case LOST_GOODS_RECORDED ->
                 StockQueries.handledAmong(GoodsMarkRepository.lostItems(Long.parseLong(finding.subject())));
             case HELD_GOODS_SOLD -> HeldGoodsSaleQueries.ofHold(finding.subject());
-case TEST_PURCHASE, SHOP_VISIT -> SellerVisitItemQueries.of(alert);
+            case TEST_PURCHASE, SHOP_VISIT -> SellerVisitItemQueries.of(alert);
             case MISSING_GOODS_CHECKED -> sighted(CheckConcern.MISSING, ofLot(finding));
             case ENDED_PARTNER -> sighted(CheckConcern.ENDED_PARTNER, ofLot(finding));
             case UNRELEASED_GOODS_CHECKED -> sighted(CheckConcern.NOT_RELEASED, Sql.of("ref = ?", goods.ref()));

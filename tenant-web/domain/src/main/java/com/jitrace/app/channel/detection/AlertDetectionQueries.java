@@ -124,7 +124,9 @@ class AlertDetectionQueries {
     long nextReviewAt() {
         Sql firstCause = Sql.of(
                 "SELECT IF(EXISTS (SELECT 1 FROM alert WHERE closed_as = 0) OR EXISTS (?) OR EXISTS (?), 0, (SELECT COALESCE(MIN(due), ?) FROM (?) h))",
-                GoodsMarkRepository.lostItems(), HeldGoodsSaleQueries.anyHold(), ScheduledTask.NEVER,
+                GoodsMarkRepository.lostItems(),
+                HeldGoodsSaleQueries.anyHold(),
+                ScheduledTask.NEVER,
                 PartnerStockQueries.expectedGoods());
         return firstCause.number(session);
     }

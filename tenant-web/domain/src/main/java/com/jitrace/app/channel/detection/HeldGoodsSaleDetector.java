@@ -28,8 +28,13 @@ class HeldGoodsSaleDetector {
     List<AlertFinding> findings() {
         return heldGoodsSaleQueries.all().stream()
                 .collect(Collectors.groupingBy(HeldGoodsSaleQueries.Sale::cause))
-                .values().stream()
-                .flatMap(sales -> alertNameQueries.product(sales.getFirst().ref()).map(product -> finding(product, sales)).stream())
+                .values()
+                .stream()
+                .flatMap(sales ->
+                        alertNameQueries
+                                .product(sales.getFirst().ref())
+                                .map(product -> finding(product, sales))
+                                .stream())
                 .toList();
     }
 
@@ -37,10 +42,15 @@ class HeldGoodsSaleDetector {
     private AlertFinding finding(String product, List<HeldGoodsSaleQueries.Sale> sales) {
         HeldGoodsSaleQueries.Sale first = sales.getFirst();
         ItemSet items = ItemSet.of(sales.stream()
-                .map(sale -> new ItemSet.Stretch(sale.ref(), new ItemStateRun.Span(sale.firstIndex(), sale.lastIndex())))
+                .map(sale ->
+                        new ItemSet.Stretch(sale.ref(), new ItemStateRun.Span(sale.firstIndex(), sale.lastIndex())))
                 .toList());
         boolean oneSeller = sales.stream().allMatch(sale -> sale.holder().equals(first.holder()));
-        List<String> places = sales.stream().map(HeldGoodsSaleQueries.Sale::places).filter(AreaHierarchy::known).distinct().toList();
+        List<String> places = sales.stream()
+                .map(HeldGoodsSaleQueries.Sale::places)
+                .filter(AreaHierarchy::known)
+                .distinct()
+                .toList();
         return new AlertFinding(
                 AlertKind.HELD_GOODS_SOLD,
                 first.cause(),

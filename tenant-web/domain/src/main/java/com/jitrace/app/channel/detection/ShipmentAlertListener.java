@@ -37,7 +37,8 @@ public class ShipmentAlertListener implements DomainEventListener {
             AlertRecorder alertRecorder,
             Clock clock,
             AlertDetectionQueries alertDetectionQueries,
-            ResurfacedGoodsDetector resurfacedGoodsDetector, HeldGoodsSaleDetector heldGoodsSaleDetector) {
+            ResurfacedGoodsDetector resurfacedGoodsDetector,
+            HeldGoodsSaleDetector heldGoodsSaleDetector) {
         this.heldGoodsSaleDetector = heldGoodsSaleDetector;
         this.databases = databases;
         this.alertRecorder = alertRecorder;
@@ -69,7 +70,7 @@ public class ShipmentAlertListener implements DomainEventListener {
             alertRecorder.replace(AlertKind.LATE_SHIPMENT, late());
             alertRecorder.replace(AlertKind.LOST_GOODS_RECORDED, resurfacedGoodsDetector.recorded());
             alertRecorder.replace(AlertKind.HELD_GOODS_SOLD, heldGoodsSaleDetector.findings());
-alertRecorder.endFaded();
+            alertRecorder.endFaded();
             return true;
         });
     }

@@ -66,7 +66,8 @@ class ItemFactsReader {
             MissingGoodsQueries missingGoodsQueries,
             GoodsMarkRepository goodsMarkRepository,
             SupplyLinkQueries supplyLinkQueries,
-            PublicPartQueries publicPartQueries, StoppedGoodsFinder stoppedGoodsFinder) {
+            PublicPartQueries publicPartQueries,
+            StoppedGoodsFinder stoppedGoodsFinder) {
         this.stoppedGoodsFinder = stoppedGoodsFinder;
         this.sharedVerdictFactsReader = sharedVerdictFactsReader;
         this.readModelQueries = readModelQueries;
@@ -125,7 +126,9 @@ class ItemFactsReader {
                 lot.label(),
                 retired(inForce.licences(), brandParty, now),
                 batch.sheet(),
-                journey, inside, isHeld(item, inside),
+                journey,
+                inside,
+                isHeld(item, inside),
                 history.sale(journey, state.status()),
                 history.recall(item, product, lot.label(), current),
                 territories.wayOf(
@@ -152,10 +155,12 @@ class ItemFactsReader {
 
     /** A blocked part that the page does not show reads like a hold of the item, so that nobody learns what is inside. */
     private boolean isHeld(IssuedItem item, List<PublicPartView> inside) {
-        return stoppedGoodsFinder.of(item.ref(), item.index(), item.productId())
+        return stoppedGoodsFinder
+                .of(item.ref(), item.index(), item.productId())
                 .filter(stop -> stop == MovementRefusalReason.ON_HOLD
                         || (stop == MovementRefusalReason.BLOCKED_PARTS
-                                && inside.stream().allMatch(part -> part.condition() == PublicPartView.Condition.IN_ORDER)))
+                                && inside.stream()
+                                        .allMatch(part -> part.condition() == PublicPartView.Condition.IN_ORDER)))
                 .isPresent();
     }
 

@@ -89,7 +89,8 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
             reasons.removeIf(reason -> reason.question() == Question.STATUS && reason.answer() == Answer.FITS);
             reasons.add(new Reason(Question.STATUS, Answer.DIFFERS, OPENED, first.openedOn()));
         });
-        if (isHeld(facts) && reasons.stream().noneMatch(reason -> reason.detail().equals(HELD))) {
+        if (isHeld(facts)
+                && reasons.stream().noneMatch(reason -> reason.detail().equals(HELD))) {
             reasons.add(new Reason(Question.STATUS, Answer.NOT_CHECKED, HELD, ""));
         }
         return new VerdictRules(state(facts, reasons), List.copyOf(reasons));
@@ -97,7 +98,10 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
 
     /** A hold says nothing more about an item that is recalled, or that should not be on the market at all. */
     private static boolean isHeld(VerdictItemFacts facts) {
-        return facts.held() && facts.recall().isEmpty() && Set.of(ItemState.RELEASED, ItemState.SOLD, ItemState.CONSUMED).contains(facts.status());
+        return facts.held()
+                && facts.recall().isEmpty()
+                && Set.of(ItemState.RELEASED, ItemState.SOLD, ItemState.CONSUMED)
+                        .contains(facts.status());
     }
 
     /** A sold item stays SOLD. A loss or an expiry is the graver news, so it stays a MISMATCH. */

@@ -16,7 +16,7 @@ record VerdictVariant(String key, String colour) {
 
     static final VerdictVariant HELD = new VerdictVariant("OPEN.held", "blue");
 
-static final VerdictVariant NO_PLACES = new VerdictVariant("OPEN.noplace", "blue");
+    static final VerdictVariant NO_PLACES = new VerdictVariant("OPEN.noplace", "blue");
     static final VerdictVariant JUST_SOLD = new VerdictVariant("SOLD.fresh", "blue");
     static final VerdictVariant OFTEN_SINCE_SALE = new VerdictVariant("SOLD.often", "amber");
     static final VerdictVariant OTHER_REGION = new VerdictVariant("MISMATCH.other-region", "blue");
@@ -137,7 +137,9 @@ static final VerdictVariant NO_PLACES = new VerdictVariant("OPEN.noplace", "blue
         }
         boolean justSold = !verdict.isSupplied()
                 && verdict.owner().isEmpty()
-                && !verdict.label().isExpired() && !verdict.isSaid(VerdictRules.HELD) && verdict.inside().stream().allMatch(part -> part.condition() == PublicPartView.Condition.IN_ORDER)
+                && !verdict.label().isExpired()
+                && !verdict.isSaid(VerdictRules.HELD)
+                && verdict.inside().stream().allMatch(part -> part.condition() == PublicPartView.Condition.IN_ORDER)
                 && verdict.sale()
                         .filter(sale -> sale.isFresh(verdict.record().checkedAt()))
                         .isPresent();
@@ -167,8 +169,8 @@ static final VerdictVariant NO_PLACES = new VerdictVariant("OPEN.noplace", "blue
     private static VerdictVariant open(Verdict verdict) {
         Optional<VerdictVariant> checks = ofChecks(verdict).or(() -> unusual(verdict));
         if (verdict.isSaid(VerdictRules.HELD)) {
- return HELD;
-} else if (verdict.isSaid(VerdictRules.PART_RECALLED)) {
+            return HELD;
+        } else if (verdict.isSaid(VerdictRules.PART_RECALLED)) {
             return new VerdictVariant("OPEN.part-recalled", "blue");
         } else if (verdict.isSaid(VerdictRules.PART_HELD)) {
             return new VerdictVariant(isOnlyOfSuppliers(verdict) ? "OPEN.part-notice" : "OPEN.part-held", "blue");

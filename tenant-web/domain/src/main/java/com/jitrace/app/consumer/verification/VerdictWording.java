@@ -66,7 +66,8 @@ public final class VerdictWording {
     /** Whether nothing speaks against the item, although the answer is not green. */
     public boolean isReassuring() {
         return !verdict.packs().adviseAgainst()
-                && !verdict.mayLackWarning() && !verdict.isSaid(VerdictRules.HELD)
+                && !verdict.mayLackWarning()
+                && !verdict.isSaid(VerdictRules.HELD)
                 && List.of(
                                 VerdictVariant.ON_RECORD,
                                 VerdictVariant.NO_PLACES,
@@ -93,7 +94,11 @@ public final class VerdictWording {
     private boolean hasWarningNote() {
         return verdict.packs().findings().stream().anyMatch(finding -> !finding.isNote())
                 || verdict.label().isExpired()
-                || Stream.of(VerdictRules.HELD, VerdictRules.PART_HELD, VerdictRules.PART_RECALLED, VerdictRules.PARTNER_ENDED)
+                || Stream.of(
+                                VerdictRules.HELD,
+                                VerdictRules.PART_HELD,
+                                VerdictRules.PART_RECALLED,
+                                VerdictRules.PARTNER_ENDED)
                         .anyMatch(verdict::isSaid)
                 || verdict.inside().stream().anyMatch(part -> part.condition() != PublicPartView.Condition.IN_ORDER)
                 || verdict.record().waiting().contains("recall");

@@ -9,8 +9,10 @@ import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.JourneyGrouper;
 import com.jitrace.spi.packfile.StepDefinition;
+import com.jitrace.spi.packfile.StepHistory;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,22 +52,24 @@ public final class RecordedStepReader {
         return journey.run().state().lot();
     }
 
-    /** What rules call {@code last}: the newest step of this kind, unless one that ends it has followed. */
+    /** What rules call {@code last}: the step of this kind that was made last, unless one that ends it has followed. */
     public Optional<RecordedStep> last(StepDefinition step) {
-        for (ItemJourneyStep event : journey.events().reversed()) {
-            Optional<CommitmentOpening> opening = Optional.ofNullable(openings.get(event.doc()));
-            String name = opening.flatMap(StepPackValuesDocument::of)
-                    .map(StepPackValuesDocument::step)
-                    .filter(id -> id.startsWith(OWN))
-                    .map(id -> id.substring(OWN.length()))
-                    .orElse(PackHistoryBuilder.name(event));
-            if (name.equals(step.id())) {
-                return Optional.of(new RecordedStep(event, opening.flatMap(StepValueCommitments::of)));
-            } else if (step.endedBy().contains(name)) {
-                break;
-            }
-        }
-        return Optional.empty();
+        return new StepHistory<>(journey.events(), this::name, event -> Instant.ofEpochMilli(event.happenedAt()))
+                .last(step.id(), step.endedBy())
+                .map(event -> new RecordedStep(event, opening(event).flatMap(StepValueCommitments::of)));
+    }
+
+    private String name(ItemJourneyStep event) {
+        return opening(event)
+                .flatMap(StepPackValuesDocument::of)
+                .map(StepPackValuesDocument::step)
+                .filter(id -> id.startsWith(OWN))
+                .map(id -> id.substring(OWN.length()))
+                .orElse(PackHistoryBuilder.name(event));
+    }
+
+    private Optional<CommitmentOpening> opening(ItemJourneyStep event) {
+        return Optional.ofNullable(openings.get(event.doc()));
     }
 
     /** Holds what each {@link RecordedStepReader} needs, so that its callers do not. */

@@ -111,13 +111,21 @@ final class MovementColumns {
                             .orCalled(ColumnHeaderDictionary.DOCUMENT_DATE)
                     : field);
         }
+        ColumnHeaderDictionary timeOfAct = act == ImportableMovementKind.STEP
+                ? ColumnHeaderDictionary.TIME_OF_TEST
+                : ColumnHeaderDictionary.TIME_OF_SALE;
+        if (act == ImportableMovementKind.STEP) {
+            // a bench's sheet may also have the date of its export
+            fields.replaceAll(field -> field.id().equals(AT)
+                    ? field(AT, timeOfAct, ColumnHeaderDictionary.TIME)
+                            .firstWith(cell -> !cell.isEmpty() && !isTimeOfDay(cell))
+                    : field);
+        }
         if (IntStream.range(0, table.header().size())
-                .anyMatch(column -> ColumnHeaderDictionary.TIME
-                                .or(ColumnHeaderDictionary.TIME_OF_SALE)
-                                .test(table.name(column))
+                .anyMatch(column -> ColumnHeaderDictionary.TIME.or(timeOfAct).test(table.name(column))
                         && table.cells(column).anyMatch(MovementColumns::isTimeOfDay))) {
-            fields.add(field(TIME_OF_DAY, ColumnHeaderDictionary.TIME, ColumnHeaderDictionary.TIME_OF_SALE)
-                    .firstWith(MovementColumns::isTimeOfDay));
+            fields.add(
+                    field(TIME_OF_DAY, ColumnHeaderDictionary.TIME, timeOfAct).firstWith(MovementColumns::isTimeOfDay));
         }
         fields.addAll(
                 switch (act) {

@@ -20,6 +20,7 @@ import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.table.StatusColumnValue;
 import com.jitrace.app.text.LocalisableMessage;
+import com.jitrace.app.text.TestResultParser;
 import com.jitrace.chain.entry.AuthorisableAct;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -175,6 +176,9 @@ final class MovementImportCheck {
     /** For a return, "damaged" or "cancelled" is its reason. */
     private Optional<FieldFault> ofStatus(FieldRow row, String field, Function<String, StatusColumnValue> statuses) {
         String typed = row.text(field);
+        if (field.equals(MovementColumns.STATUS) && isFailedTest(row)) {
+            return Optional.empty();
+        }
         StatusColumnValue status = typed.isEmpty() ? StatusColumnValue.GOOD : statuses.apply(typed);
         if (status == StatusColumnValue.BAD
                 && act != ImportableMovementKind.RETURN
@@ -185,6 +189,12 @@ final class MovementImportCheck {
             check.note(LocalisableMessage.of("table.status-taken", typed));
         }
         return Optional.empty();
+    }
+
+    /** A test that failed did happen, and leaving it out would let an earlier pass count. */
+    private boolean isFailedTest(FieldRow row) {
+        return act == ImportableMovementKind.STEP
+                && TestResultParser.read(row.text(MovementColumns.STATUS)).equals(Optional.of(false));
     }
 
     private Optional<GoodsSelection.Found> goods(FieldRow row, ScannedLabelText label, Map<Code, IssuedItem> located) {
@@ -221,7 +231,11 @@ final class MovementImportCheck {
         return UnitLabelRepository.numberIn(typed).orElse(typed);
     }
 
+    /** An item can have several steps in a file, such as a test and its repetition. */
     private boolean isFirst(FieldRow row, String named) {
+        if (act == ImportableMovementKind.STEP) {
+            return true;
+        }
         Integer earlier = firstLines.putIfAbsent(named, row.line());
         if (earlier != null) {
             check.fault(MovementImportFaultCode.CODE_TWICE
@@ -251,7 +265,7 @@ final class MovementImportCheck {
             case SELL, PARTNER_SALE -> new MovementAction.Sell(act.isForPartner());
             case RETURN -> new MovementAction.Return();
             case STEP ->
-                new MovementAction.PackStep(row.text(MovementColumns.STEP).toLowerCase(Locale.ROOT));
+                new MovementAction.PackStep(row.text(MovementColumns.STEP).toLowerCase(Locale.ROOT), isFailedTest(row));
         };
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.fileimport;
 
+import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.extension.PackStepService;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
@@ -165,11 +166,14 @@ public class MovementImporter implements Importer {
     @Override
     public Writer check(ImportFileCheck check) {
         OrganisationId self = unitOfWork.user().organisation();
+        List<PackDescription> packs = packStepService.packsForFiles();
         List<MovementStep> read = PackValueColumns.withFiles(
-                new MovementImportCheck(check, unitOfWork.now(), issued(self), shipmentAddresseeFinder.of(self))
-                        .steps(),
+                PackValueColumns.withStepNames(
+                        new MovementImportCheck(check, unitOfWork.now(), issued(self), shipmentAddresseeFinder.of(self))
+                                .steps(),
+                        packs),
                 check,
-                packStepService.packsForFiles(),
+                packs,
                 UploadedZip.of(
                         uploadedZipRepository, unitOfWork, check.options().text(UploadedZip.OPTION)));
         RowLotValidator stated = new RowLotValidator(unitOfWork, lotRepository);

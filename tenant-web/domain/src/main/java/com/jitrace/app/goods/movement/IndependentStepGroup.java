@@ -40,7 +40,9 @@ final class IndependentStepGroup {
     /** The first part of a divided step answers for all, so that they are decided in one round. */
     boolean hasItemsOf(PlannedStep next) {
         List<BatchItems> items = next.parts.size() > 1 && next.isFirstPart()
-                ? next.parts.stream().flatMap(part -> SelectionBrandShare.itemsOf(part.namedItems).stream()).toList()
+                ? next.parts.stream()
+                        .flatMap(part -> SelectionBrandShare.itemsOf(part.namedItems).stream())
+                        .toList()
                 : next.items();
         return byItem.of(items).stream().anyMatch(part -> part.value().isPresent());
     }

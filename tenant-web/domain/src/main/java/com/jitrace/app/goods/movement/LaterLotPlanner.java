@@ -38,7 +38,8 @@ class LaterLotPlanner {
             EventRecorder eventRecorder,
             LotRepository lotRepository,
             UnitOfWork unitOfWork,
-            UnnamedLotQueries unnamedLotQueries, ReadModelQueries readModelQueries) {
+            UnnamedLotQueries unnamedLotQueries,
+            ReadModelQueries readModelQueries) {
         this.readModelQueries = readModelQueries;
         this.resolver = resolver;
         this.rules = rules;
@@ -76,24 +77,30 @@ class LaterLotPlanner {
         EventRecorder.Event event = eventRecorder.now(AuthorisableAct.RELEASE, Optional.empty());
         Movement movement = Movement.of(Movement.Procedure.BRAND_ORDER, event.act(), event.where(), goods.shares());
         List<MovementRefusal> refusals = rules.firstRefusals(who.organisation(), movement);
-        return MovementPlan.unless(refusals.isEmpty() ? intoRecalledLot(who, products.getFirst(), command.lot()) : refusals, () -> {
-            EventRecorder.Entries entries = eventRecorder.begin(LotRepository.ASSIGNMENT);
-            goods.shares()
-                    .forEach(items -> entries.add(event, items, Optional.empty(), (share, details) -> {
-                        LotRepository.Named lot = lotRepository.named(products.getFirst(), command.lot());
-                        lotRepository.addDays(lot.id(), command.days());
-                        return lot.assigning(share.goods(), details);
-                    }));
-            return entries.send(who);
-        });
+        return MovementPlan.unless(
+                refusals.isEmpty() ? intoRecalledLot(who, products.getFirst(), command.lot()) : refusals, () -> {
+                    EventRecorder.Entries entries = eventRecorder.begin(LotRepository.ASSIGNMENT);
+                    goods.shares()
+                            .forEach(items -> entries.add(event, items, Optional.empty(), (share, details) -> {
+                                LotRepository.Named lot = lotRepository.named(products.getFirst(), command.lot());
+                                lotRepository.addDays(lot.id(), command.days());
+                                return lot.assigning(share.goods(), details);
+                            }));
+                    return entries.send(who);
+                });
     }
 
     /** Items cannot leave a recalled lot, so one person would recall them for good. A recall of the items takes two, and can be lifted. */
     private List<MovementRefusal> intoRecalledLot(SignedInUser who, String product, String label) {
-        return unitOfWork.readDatabaseOf(who.organisation(), () -> lotRepository.find(product, label)
-                .filter(lot -> readModelQueries.isLotRecalled(lot.id()))
-                .map(lot -> new MovementRefusal(lot.label(), "capture.into-recalled-lot").withArguments(lot.label()))
-                .stream().toList());
+        return unitOfWork.readDatabaseOf(
+                who.organisation(),
+                () -> lotRepository
+                        .find(product, label)
+                        .filter(lot -> readModelQueries.isLotRecalled(lot.id()))
+                        .map(lot -> new MovementRefusal(lot.label(), "capture.into-recalled-lot")
+                                .withArguments(lot.label()))
+                        .stream()
+                        .toList());
     }
 
     /** A restore has lost a lot's dates with its name, and a new lot without dates would turn expired items green. */

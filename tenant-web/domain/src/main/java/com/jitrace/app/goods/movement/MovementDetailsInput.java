@@ -8,6 +8,7 @@ import java.util.Map;
  * What the caller said of a movement beside its goods and place.
  *
  * @param businessStep {@code pack.step}, or ""
+ * @param failed whether that step is a test which was not passed, whatever its values are
  * @param lot the label that a release names, or ""
  * @param days those that it states for this lot
  * @param values as typed, by {@code pack.attribute}
@@ -18,12 +19,14 @@ import java.util.Map;
  */
 public record MovementDetailsInput(
         String businessStep,
+        boolean failed,
         String lot,
         LotDates days,
         Map<String, String> values,
-        ItemSet scanned, boolean alreadyHappened,
+        ItemSet scanned,
+        boolean alreadyHappened,
         AcceptedItemSteps earlier) {
 
-    static final MovementDetailsInput NONE =
-            new MovementDetailsInput("", "", LotDates.NONE, Map.of(), ItemSet.NONE, false, new AcceptedItemSteps());
+    static final MovementDetailsInput NONE = new MovementDetailsInput(
+            "", false, "", LotDates.NONE, Map.of(), ItemSet.NONE, false, new AcceptedItemSteps());
 }

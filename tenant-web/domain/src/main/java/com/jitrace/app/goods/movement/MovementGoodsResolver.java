@@ -62,7 +62,8 @@ class MovementGoodsResolver {
             UnitLabelRepository unitLabelRepository,
             Clock clock,
             IdGenerator idGenerator,
-            ShipmentPreparer shipmentPreparer, PrintedLotAssigner printedLotAssigner) {
+            ShipmentPreparer shipmentPreparer,
+            PrintedLotAssigner printedLotAssigner) {
         this.printedLotAssigner = printedLotAssigner;
         this.shipmentPreparer = shipmentPreparer;
         this.databases = databases;

@@ -95,7 +95,15 @@ class MovementPlanner {
             case ReturnGoodsCommand back ->
                 planOne(who, step(new MovementAction.Return(), back.goods(), back.where(), values));
             case RecordStepCommand step ->
-                planOne(who, step(new MovementAction.PackStep(step.step()), step.goods(), step.where(), values));
+                planOne(
+                        who,
+                        new MovementStep(
+                                0,
+                                new MovementAction.PackStep(step.step()),
+                                step.goods(),
+                                step.where(),
+                                step.at(),
+                                values));
             case PackGoodsCommand pack -> pack(who, List.of(), pack);
             case ReleaseAndPackCommand both -> releaseAndPack(who, both.packing());
             case FillCasesCommand fill -> fill(who, fill);

@@ -19,7 +19,8 @@ import java.util.Set;
 record MovementRuleInput(
         MovementAction action,
         Optional<PlaceInput> where,
-        Optional<LocalDate> day, boolean alreadyHappened,
+        Optional<LocalDate> day,
+        boolean alreadyHappened,
         Map<String, String> values,
         Set<String> products) {
 
@@ -41,7 +42,8 @@ record MovementRuleInput(
                 withCity ? where : where.map(place -> new PlaceInput(place.region(), "")),
                 where.filter(place -> one.step.act() == AuthorisableAct.SELL)
                         .map(place -> one.earlierDay.orElse(TimeZones.day(one.at, place.region()))),
-                one.alreadyHappened, forPacks ? one.step.values() : Map.of(),
+                one.alreadyHappened,
+                forPacks ? one.step.values() : Map.of(),
                 // equal values can pass for one product and fail for another
                 forPacks
                                 && (one.action() instanceof MovementAction.PackStep
@@ -65,10 +67,13 @@ record MovementRuleInput(
                 action instanceof MovementAction.Release stated ? stated : MovementAction.Release.of("", LotDates.NONE);
         MovementDetailsInput input = new MovementDetailsInput(
                 action instanceof MovementAction.PackStep step ? step.name() : "",
+                action instanceof MovementAction.PackStep step && step.failed(),
                 release.lot().orElse(""),
                 release.days(),
                 values,
-                scanned(steps), alreadyHappened, earlier);
+                scanned(steps),
+                alreadyHappened,
+                earlier);
         return IndependentStepGroup.grouped(shares, this::addressee).entrySet().stream()
                 .map(to -> new Movement(
                         Movement.Procedure.PLAIN, action.act(), where, to.getValue(), to.getKey(), day, input))

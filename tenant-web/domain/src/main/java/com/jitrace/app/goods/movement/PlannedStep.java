@@ -75,7 +75,8 @@ final class PlannedStep {
                 .filter(place -> step.isReportedSale() && !MovementTimeLimits.isRecent(stated, now))
                 .map(place -> TimeZones.day(stated, place.region()));
         this.at = earlierDay.isPresent() ? now : stated;
- this.alreadyHappened = step.isReportedSale() || (action instanceof MovementAction.Sell && MovementTimeLimits.isPast(stated, now));
+        this.alreadyHappened = step.isReportedSale()
+                || (action instanceof MovementAction.Sell && MovementTimeLimits.isPast(stated, now));
         this.namedItems = namedItems;
         this.namedUnits = namedUnits;
     }
@@ -85,7 +86,7 @@ final class PlannedStep {
         this.action = action;
         this.earlierDay = whole.earlierDay;
         this.at = whole.at;
- this.alreadyHappened = whole.alreadyHappened;
+        this.alreadyHappened = whole.alreadyHappened;
         this.namedItems = namedItems;
         this.namedUnits = List.of();
     }

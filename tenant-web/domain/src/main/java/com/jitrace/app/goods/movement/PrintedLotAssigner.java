@@ -39,7 +39,10 @@ class PrintedLotAssigner {
     List<PlannedStep> assign(List<PlannedStep> steps) {
         Map<OrganisationId, ItemValueMap<Optional<PrintedLots.Lot>>> byBrand = new HashMap<>();
         IndependentStepGroup.grouped(
-                        steps.stream().filter(PrintedLotAssigner::lacksLot).flatMap(one -> one.namedItems.stream()).toList(),
+                        steps.stream()
+                                .filter(PrintedLotAssigner::lacksLot)
+                                .flatMap(one -> one.namedItems.stream())
+                                .toList(),
                         share -> share.party().tenant())
                 .forEach((brand, shares) -> {
                     Set<String> refs = shares.stream()
@@ -50,27 +53,37 @@ class PrintedLotAssigner {
                 });
         return byBrand.isEmpty()
                 ? steps
-                : steps.stream().flatMap(one -> lacksLot(one) ? divide(one, byBrand).stream() : Stream.of(one)).toList();
+                : steps.stream()
+                        .flatMap(one -> lacksLot(one) ? divide(one, byBrand).stream() : Stream.of(one))
+                        .toList();
     }
 
     private static boolean lacksLot(PlannedStep one) {
-        return one.action() instanceof MovementAction.Release && one.lot().isEmpty() && one.isAccepted() && one.namedUnits.isEmpty();
+        return one.action() instanceof MovementAction.Release
+                && one.lot().isEmpty()
+                && one.isAccepted()
+                && one.namedUnits.isEmpty();
     }
 
-    private static List<PlannedStep> divide(PlannedStep whole, Map<OrganisationId, ItemValueMap<Optional<PrintedLots.Lot>>> byBrand) {
+    private static List<PlannedStep> divide(
+            PlannedStep whole, Map<OrganisationId, ItemValueMap<Optional<PrintedLots.Lot>>> byBrand) {
         Map<Optional<PrintedLots.Lot>, List<SelectionBrandShare>> byLot = new LinkedHashMap<>();
         for (SelectionBrandShare share : whole.namedItems) {
             IndependentStepGroup.grouped(
-                            Objects.requireNonNull(byBrand.get(share.party().tenant())).of(share.items()), ItemValueMap.Part::value)
+                            Objects.requireNonNull(byBrand.get(share.party().tenant()))
+                                    .of(share.items()),
+                            ItemValueMap.Part::value)
                     .forEach((lot, parts) -> byLot.computeIfAbsent(lot, first -> new ArrayList<>())
-                            .addAll(ofProduct(share, lot).with(ItemListJoiner.joined(parts.stream().map(ItemValueMap.Part::items)))));
+                            .addAll(ofProduct(share, lot)
+                                    .with(ItemListJoiner.joined(parts.stream().map(ItemValueMap.Part::items)))));
         }
         if (byLot.keySet().stream().noneMatch(Optional::isPresent)) {
             return List.of(whole);
         }
         LotDates days = ((MovementAction.Release) whole.action()).days();
         List<PlannedStep> parts = byLot.entrySet().stream()
-                .map(lot -> whole.part(new MovementAction.Release(lot.getKey().map(PrintedLots.Lot::label), days), lot.getValue()))
+                .map(lot -> whole.part(
+                        new MovementAction.Release(lot.getKey().map(PrintedLots.Lot::label), days), lot.getValue()))
                 .toList();
         parts.forEach(part -> part.parts = parts);
         return parts;
@@ -78,7 +91,8 @@ class PrintedLotAssigner {
 
     /** A share may have several products, and a lot has one. */
     private static SelectionBrandShare ofProduct(SelectionBrandShare share, Optional<PrintedLots.Lot> lot) {
-        return lot.map(known -> new SelectionBrandShare(share.party(), share.own(), share.goods(), Set.of(known.product()), share.count()))
+        return lot.map(known -> new SelectionBrandShare(
+                        share.party(), share.own(), share.goods(), Set.of(known.product()), share.count()))
                 .orElse(share);
     }
 }

@@ -50,7 +50,10 @@ public final class ValidatedSteps {
             List<String> openedUnits) {
         List<PlannedStep> good = steps.stream().filter(PlannedStep::isAccepted).toList();
         this.organisation = organisation;
-        this.accepted = good.stream().filter(PlannedStep::isFirstPart).map(one -> one.step).toList();
+        this.accepted = good.stream()
+                .filter(PlannedStep::isFirstPart)
+                .map(one -> one.step)
+                .toList();
         this.refused = steps.stream()
                 .filter(one -> !one.isAccepted() && one.isFirstPart())
                 .map(one -> new RefusedStep(one.step, List.copyOf(one.refusals), one.targetRefused, one.follows))

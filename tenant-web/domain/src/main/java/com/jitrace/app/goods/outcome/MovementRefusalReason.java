@@ -53,7 +53,7 @@ public enum MovementRefusalReason {
     EXPIRED,
     /** They are to get another lot, and their present one is recalled. */
     LOT_RECALLED,
-    
+
     /** They are to be released with a lot, and {@link MovementObstacle#other} is the one on their labels. */
     OTHER_PRINTED_LOT,
     /** They were returned after the time of the sale that is to be recorded. */

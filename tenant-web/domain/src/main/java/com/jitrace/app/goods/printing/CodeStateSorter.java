@@ -43,7 +43,8 @@ class CodeStateSorter {
         ItemStateRun.Span span = order.span();
         return ItemSet.of(readModelQueries.runs(order.ref(), span.first(), span.last()).stream()
                         .filter(run -> run.state().lot().isEmpty()
-                                && Set.of(ItemState.RELEASED, ItemState.SOLD, ItemState.CONSUMED).contains(run.state().status()))
+                                && Set.of(ItemState.RELEASED, ItemState.SOLD, ItemState.CONSUMED)
+                                        .contains(run.state().status()))
                         .map(run -> new ItemSet.Stretch(order.ref(), run.span()))
                         .toList())
                 .and(order.items());
@@ -51,7 +52,10 @@ class CodeStateSorter {
 
     /** The order's codes that were only issued and have no pending record; empty while too many records are pending to tell. */
     Optional<ItemSet> untouched(PrintOrder order) {
-        return pending().map(pending -> having(order.ref(), order.span(), ItemState.ISSUED).and(order.items()).without(pending));
+        return pending()
+                .map(pending -> having(order.ref(), order.span(), ItemState.ISSUED)
+                        .and(order.items())
+                        .without(pending));
     }
 
     /** The items that pending records name; empty while too many are pending to tell. */

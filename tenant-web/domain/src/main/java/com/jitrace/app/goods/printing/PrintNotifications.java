@@ -26,9 +26,15 @@ class PrintNotifications {
                                         "print." + change.state().name().toLowerCase(Locale.ROOT),
                                         change.batch(),
                                         "/console/printing.xhtml?id=" + change.order()))
-                .on(PrintedLotAssignedEvent.TYPE, PrintedLotAssignedEvent.class, assigned -> NotificationRecipients.roles(Role.BRAND_ADMIN)
-                        .get(assigned.recalled() ? "print.recalled-lot-assigned" : "print.lot-assigned", assigned.lot(), "/console/printing.xhtml?id=" + assigned.order())
-                        .criticalIf(assigned.recalled()));
+                .on(
+                        PrintedLotAssignedEvent.TYPE,
+                        PrintedLotAssignedEvent.class,
+                        assigned -> NotificationRecipients.roles(Role.BRAND_ADMIN)
+                                .get(
+                                        assigned.recalled() ? "print.recalled-lot-assigned" : "print.lot-assigned",
+                                        assigned.lot(),
+                                        "/console/printing.xhtml?id=" + assigned.order())
+                                .criticalIf(assigned.recalled()));
     }
 
     private static NotificationRecipients otherSide(

@@ -129,9 +129,13 @@ class PrintOrderQueries {
                 SELECT o.ref, o.items, o.lot, o.withdrawn, b.product_id FROM print_order o JOIN code_batch b ON b.ref = o.ref
                 WHERE o.ref IN (?) AND o.lot <> '' AND o.job_id <> '' AND (o.withdrawn = 0 OR o.downloads > 0)
                 ORDER BY o.withdrawn DESC, o.ordered_at, o.id""", refs)
-                .list(session, row -> new LotOnLabels(
-                        ItemRanges.parse(row.getString("ref"), row.getString("items")),
-                        row.getString("product_id"), row.getString("lot"), row.getBoolean("withdrawn")));
+                .list(
+                        session,
+                        row -> new LotOnLabels(
+                                ItemRanges.parse(row.getString("ref"), row.getString("items")),
+                                row.getString("product_id"),
+                                row.getString("lot"),
+                                row.getBoolean("withdrawn")));
     }
 
     List<ItemSet> unacceptedWaste(Set<String> refs) {

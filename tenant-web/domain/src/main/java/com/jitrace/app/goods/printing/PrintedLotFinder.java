@@ -57,7 +57,10 @@ class PrintedLotFinder implements PrintedLots {
                 .flatMap(order -> order.items().and(open).stretches().stream()
                         .map(some -> MovementObstacle.of(
                                 MovementRefusalReason.OTHER_PRINTED_LOT,
-                                ItemRangeOrUnit.items(some.ref(), some.span().first(), some.span().last()),
+                                ItemRangeOrUnit.items(
+                                        some.ref(),
+                                        some.span().first(),
+                                        some.span().last()),
                                 order.lot())))
                 .toList();
     }

@@ -46,8 +46,16 @@ class PrintedLotListener implements DomainEventListener {
     private final EventPublisher eventPublisher;
 
     @Inject
-    PrintedLotListener(UnitOfWork unitOfWork, Projector projector, ChainRulesVersion chainRulesVersion, PrintOrderQueries printOrderQueries,
-            PrintedLots printedLots, CodeStateSorter codeStateSorter, ReadModelQueries readModelQueries, Outbox outbox, EventPublisher eventPublisher) {
+    PrintedLotListener(
+            UnitOfWork unitOfWork,
+            Projector projector,
+            ChainRulesVersion chainRulesVersion,
+            PrintOrderQueries printOrderQueries,
+            PrintedLots printedLots,
+            CodeStateSorter codeStateSorter,
+            ReadModelQueries readModelQueries,
+            Outbox outbox,
+            EventPublisher eventPublisher) {
         this.unitOfWork = unitOfWork;
         this.projector = projector;
         this.chainRulesVersion = chainRulesVersion;
@@ -71,10 +79,13 @@ class PrintedLotListener implements DomainEventListener {
 
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
-        String id = event.type().equals(MIGRATED) ? event.key() : event.as(PrintOrderChangedEvent.class).order();
-        Optional<PrintOrder> found = unitOfWork.readDatabaseOf(brand, () -> printOrderQueries.findAll(brand, List.of(id))).stream()
-                .filter(order -> !order.lot().isEmpty())
-                .findFirst();
+        String id = event.type().equals(MIGRATED)
+                ? event.key()
+                : event.as(PrintOrderChangedEvent.class).order();
+        Optional<PrintOrder> found =
+                unitOfWork.readDatabaseOf(brand, () -> printOrderQueries.findAll(brand, List.of(id))).stream()
+                        .filter(order -> !order.lot().isEmpty())
+                        .findFirst();
         if (found.isEmpty()) {
             return Result.DONE;
         }
@@ -85,12 +96,19 @@ class PrintedLotListener implements DomainEventListener {
 
     private Result assignLots(PrintOrder order) {
         // a pending record may release the items, or name their lot
-        if (codeStateSorter.pending().filter(pending -> pending.and(order.items()).isEmpty()).isEmpty()) {
+        if (codeStateSorter
+                .pending()
+                .filter(pending -> pending.and(order.items()).isEmpty())
+                .isEmpty()) {
             return Result.TRY_LATER;
         }
         Map<PrintedLots.Lot, List<BatchItems>> byLot = new LinkedHashMap<>();
-        printedLots.of(Set.of(order.ref())).of(codeStateSorter.withoutLot(order).items())
-                .forEach(part -> part.value().ifPresent(lot -> byLot.computeIfAbsent(lot, first -> new ArrayList<>()).add(part.items())));
+        printedLots
+                .of(Set.of(order.ref()))
+                .of(codeStateSorter.withoutLot(order).items())
+                .forEach(part -> part.value()
+                        .ifPresent(lot -> byLot.computeIfAbsent(lot, first -> new ArrayList<>())
+                                .add(part.items())));
         if (!byLot.isEmpty() && !chainRulesVersion.haveBrandPowers()) {
             return Result.TRY_LATER;
         }
@@ -101,8 +119,12 @@ class PrintedLotListener implements DomainEventListener {
     private void assign(PrintOrder order, PrintedLots.Lot lot, ItemSet items) {
         String brandParty = readModelQueries.batch(order.ref()).orElseThrow().brand();
         for (GoodsSelection.OfRanges portion : ItemRanges.portions(items)) {
-            outbox.addAgain(order.brand(), brandParty, new AssignLotStatement(new EventGoods.Loose(portion.items()), lot.id(), EventDetails.none()));
+            outbox.addAgain(
+                    order.brand(),
+                    brandParty,
+                    new AssignLotStatement(new EventGoods.Loose(portion.items()), lot.id(), EventDetails.none()));
         }
-        eventPublisher.publish(new PrintedLotAssignedEvent(unitOfWork.newId(), order.id(), lot.label(), readModelQueries.isLotRecalled(lot.id())));
+        eventPublisher.publish(new PrintedLotAssignedEvent(
+                unitOfWork.newId(), order.id(), lot.label(), readModelQueries.isLotRecalled(lot.id())));
     }
 }

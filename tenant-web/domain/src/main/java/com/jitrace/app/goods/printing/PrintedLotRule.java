@@ -37,7 +37,9 @@ class PrintedLotRule implements MovementRule {
         }
         return movement.shares().stream()
                 .flatMap(share -> databases
-                        .readOnly(share.party().tenant(), () -> printedLotFinder.contradicting(ItemSet.ofItems(share.items()), lot))
+                        .readOnly(
+                                share.party().tenant(),
+                                () -> printedLotFinder.contradicting(ItemSet.ofItems(share.items()), lot))
                         .stream())
                 .map(obstacle -> obstacle.refusal().withArguments(lot))
                 .toList();

@@ -121,7 +121,12 @@ public class AssemblyRecorder {
      * @param lot the id of the lot that the item gets if this work records it as made
      */
     public RecordingResult build(
-            SignedInUser who, AuthorisableAct act, Optional<PlaceInput> where, SelectionBrandShare item, Work work, Optional<String> lot) {
+            SignedInUser who,
+            AuthorisableAct act,
+            Optional<PlaceInput> where,
+            SelectionBrandShare item,
+            Work work,
+            Optional<String> lot) {
         SelectionBrandShare share = new SelectionBrandShare(
                 item.party(),
                 item.own(),

@@ -54,7 +54,8 @@ class AssemblyMovementRecorder {
             SelectionResolver resolver,
             MovementRules rules,
             AssemblyRecorder recorder,
-            PartQueries partQueries, PrintedLots printedLots) {
+            PartQueries partQueries,
+            PrintedLots printedLots) {
         this.printedLots = printedLots;
         this.unitOfWork = unitOfWork;
         this.organisationDirectory = organisationDirectory;
@@ -102,8 +103,12 @@ class AssemblyMovementRecorder {
         if (!item.state().status().equals(ItemState.ISSUED)) {
             return Optional.empty();
         }
-        return unitOfWork.readDatabaseOf(item.brand(), () -> printedLots.of(Set.of(item.ref())))
-                .of(item.ref(), item.index(), item.index()).getFirst().value().map(PrintedLots.Lot::id);
+        return unitOfWork
+                .readDatabaseOf(item.brand(), () -> printedLots.of(Set.of(item.ref())))
+                .of(item.ref(), item.index(), item.index())
+                .getFirst()
+                .value()
+                .map(PrintedLots.Lot::id);
     }
 
     /** @param alongside runs in the transaction that records it */

@@ -30,7 +30,8 @@ public class HeldGoodsSaleQueries {
 
     /** Under the holds that are in force. */
     public List<Sale> all() {
-        return Sql.of("? ORDER BY cause, ref, first_index", under(Sql.of("h.lifted_at = 0"))).list(session, Sale.class);
+        return Sql.of("? ORDER BY cause, ref, first_index", under(Sql.of("h.lifted_at = 0")))
+                .list(session, Sale.class);
     }
 
     /** A query with the columns of {@link Sale}. */
@@ -47,7 +48,6 @@ public class HeldGoodsSaleQueries {
         return StockQueries.soldAmong(Sql.of("""
                 SELECT h.id AS cause, h.target AS ref, h.first_index, h.last_index, h.placed_at AS since FROM part_hold h WHERE h.scope = 'items' AND ?
                 UNION ALL
-                SELECT h.id, r.ref, r.first_index, r.last_index, h.placed_at FROM part_hold h JOIN (?) r ON r.lot = h.target WHERE h.scope = 'lot' AND ?""",
-                holds, ItemQueries.rangesWithLot(), holds));
+                SELECT h.id, r.ref, r.first_index, r.last_index, h.placed_at FROM part_hold h JOIN (?) r ON r.lot = h.target WHERE h.scope = 'lot' AND ?""", holds, ItemQueries.rangesWithLot(), holds));
     }
 }

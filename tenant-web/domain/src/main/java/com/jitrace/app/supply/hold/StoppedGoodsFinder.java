@@ -38,7 +38,8 @@ public class StoppedGoodsFinder implements StoppedGoods {
 
     private static final QueryCache.Query<InForce> IN_FORCE = new QueryCache.Query<>(
             stops -> BYTES_PER_STOP * stops.size(),
-            Stream.concat(Stream.of("part_hold"), GoodsMarkRepository.TABLES.stream()).toArray(String[]::new));
+            Stream.concat(Stream.of("part_hold"), GoodsMarkRepository.TABLES.stream())
+                    .toArray(String[]::new));
 
     /**
      * A brand's holds and losses. Two values are equal while nobody has changed any.
@@ -47,10 +48,14 @@ public class StoppedGoodsFinder implements StoppedGoods {
      * @param heldLotProducts the products of the held lots
      * @param lost by batch
      */
-    public record InForce(Map<String, List<PartHold.Target>> holds, Set<String> heldLotProducts, Map<String, List<ItemStateRun.Span>> lost) {
+    public record InForce(
+            Map<String, List<PartHold.Target>> holds,
+            Set<String> heldLotProducts,
+            Map<String, List<ItemStateRun.Span>> lost) {
 
         int size() {
-            return holds.values().stream().mapToInt(List::size).sum() + lost.values().stream().mapToInt(List::size).sum();
+            return holds.values().stream().mapToInt(List::size).sum()
+                    + lost.values().stream().mapToInt(List::size).sum();
         }
 
         boolean mayHold(String ref, Set<String> products) {
@@ -73,8 +78,14 @@ public class StoppedGoodsFinder implements StoppedGoods {
     private final ItemsWithBlockedPartsFinder.Factory blockedContentsFactory;
 
     @Inject
-    StoppedGoodsFinder(QueryCache cache, RecallCache recallCache, ReadModelQueries readModelQueries, PartQueries partQueries,
-            PartHoldRepository partHoldRepository, GoodsMarkRepository goodsMarkRepository, ItemsWithBlockedPartsFinder.Factory blockedContentsFactory) {
+    StoppedGoodsFinder(
+            QueryCache cache,
+            RecallCache recallCache,
+            ReadModelQueries readModelQueries,
+            PartQueries partQueries,
+            PartHoldRepository partHoldRepository,
+            GoodsMarkRepository goodsMarkRepository,
+            ItemsWithBlockedPartsFinder.Factory blockedContentsFactory) {
         this.cache = cache;
         this.recallCache = recallCache;
         this.readModelQueries = readModelQueries;
@@ -90,10 +101,13 @@ public class StoppedGoodsFinder implements StoppedGoods {
         List<MovementObstacle> found = new ArrayList<>();
         for (BatchItems some : items) {
             String ref = some.batch();
-            ItemStateRun.Span hull = new ItemStateRun.Span(some.ranges().ranges().getFirst().first(), some.ranges().last());
+            ItemStateRun.Span hull = new ItemStateRun.Span(
+                    some.ranges().ranges().getFirst().first(), some.ranges().last());
             BitSet lost = stops.lostOf(ref);
             BitSet held = stops.mayHold(ref, products) ? held(ref, hull) : new BitSet();
-            BitSet withBlockedParts = mayHaveBlockedParts(stops, ref) ? blockedContentsFactory.create(readModelQueries).among(ref, hull) : new BitSet();
+            BitSet withBlockedParts = mayHaveBlockedParts(stops, ref)
+                    ? blockedContentsFactory.create(readModelQueries).among(ref, hull)
+                    : new BitSet();
             held.andNot(lost);
             withBlockedParts.andNot(lost);
             withBlockedParts.andNot(held);
@@ -106,7 +120,9 @@ public class StoppedGoodsFinder implements StoppedGoods {
 
     /** The gravest stop of one item. */
     public Optional<MovementRefusalReason> of(String ref, int index, String product) {
-        return among(List.of(new BatchItems(ref, IndexRanges.of(index, index))), Set.of(product)).stream().map(MovementObstacle::why).findFirst();
+        return among(List.of(new BatchItems(ref, IndexRanges.of(index, index))), Set.of(product)).stream()
+                .map(MovementObstacle::why)
+                .findFirst();
     }
 
     /** All items that are held, lost or stolen themselves. */
@@ -157,7 +173,11 @@ public class StoppedGoodsFinder implements StoppedGoods {
             return List.of();
         }
         return ItemSet.of(named.batch(), stopped).and(ItemSet.ofItems(List.of(named))).stretches().stream()
-                .map(some -> MovementObstacle.of(why, ItemRangeOrUnit.items(some.ref(), some.span().first(), some.span().last()), ""))
+                .map(some -> MovementObstacle.of(
+                        why,
+                        ItemRangeOrUnit.items(
+                                some.ref(), some.span().first(), some.span().last()),
+                        ""))
                 .toList();
     }
 }

@@ -70,7 +70,9 @@ public class RecallService {
             RecalledGoodsNames recalledGoodsNames,
             RecallRequestWriter recallRequestWriter,
             RecallQueries recallQueries,
-            UnitRepository unitRepository, PartQueries partQueries, LotRepository lotRepository) {
+            UnitRepository unitRepository,
+            PartQueries partQueries,
+            LotRepository lotRepository) {
         this.lotRepository = lotRepository;
         this.partQueries = partQueries;
         this.unitOfWork = unitOfWork;
@@ -121,16 +123,20 @@ public class RecallService {
 
     /** The key of the text with the likely reason, if a recall with this effect would reach neither items nor counted pieces. */
     public Optional<String> whyEmpty(List<RecallScope> scopes, RecallImpact effect) {
-        if (effect.items() > 0 || unitOfWork.inTransaction(() -> scopes.stream().flatMap(this::lotIds).anyMatch(partQueries::hasGoods))) {
+        if (effect.items() > 0
+                || unitOfWork.inTransaction(
+                        () -> scopes.stream().flatMap(this::lotIds).anyMatch(partQueries::hasGoods))) {
             return Optional.empty();
         }
-        return Optional.of(scopes.getFirst() instanceof RecallScope.OfLot ? "recall.empty-lot" : "recall.empty-product");
+        return Optional.of(
+                scopes.getFirst() instanceof RecallScope.OfLot ? "recall.empty-lot" : "recall.empty-product");
     }
 
     private Stream<String> lotIds(RecallScope scope) {
         return switch (scope) {
             case RecallScope.OfLot lot -> Stream.of(lot.lot());
-            case RecallScope.OfProduct product -> lotRepository.of(product.product()).stream().map(ProductionLot::id);
+            case RecallScope.OfProduct product ->
+                lotRepository.of(product.product()).stream().map(ProductionLot::id);
             default -> Stream.empty();
         };
     }

@@ -42,7 +42,9 @@ class RecalledCodeFinder {
      * @param items those in the filter, by batch
      */
     record Snapshot(
-            ReadModelCursor cursor, StoppedGoodsFinder.InForce stops, long readAt,
+            ReadModelCursor cursor,
+            StoppedGoodsFinder.InForce stops,
+            long readAt,
             List<String> batches,
             List<String> unlisted,
             Map<String, BitSet> items,
@@ -78,7 +80,8 @@ class RecalledCodeFinder {
             Clock clock,
             AdoptedBatchQueries adoptedBatchQueries,
             CodeBatchRepository codeBatchRepository,
-            RecalledItemQueries recalledItemQueries, StoppedGoodsFinder stoppedGoodsFinder) {
+            RecalledItemQueries recalledItemQueries,
+            StoppedGoodsFinder stoppedGoodsFinder) {
         this.stoppedGoodsFinder = stoppedGoodsFinder;
         this.databases = databases;
         this.readModelQueries = readModelQueries;
@@ -92,7 +95,7 @@ class RecalledCodeFinder {
     Snapshot of(OrganisationId brand) {
         ReadModelCursor now = databases.readOnly(brand, readModelQueries::cursor);
         StoppedGoodsFinder.InForce stops = databases.readOnly(brand, stoppedGoodsFinder::inForce);
-return kept.asMap()
+        return kept.asMap()
                 .compute(
                         brand,
                         (key, old) -> old != null && old.stops().equals(stops) && isCurrent(old, now)
@@ -136,7 +139,9 @@ return kept.asMap()
     private Map<String, BitSet> unsaleable(Set<String> ownBatches, StoppedGoodsFinder.InForce stops) {
         Map<String, BitSet> all = new TreeMap<>(recalledItemQueries.of(List.copyOf(ownBatches)));
         ItemSet stopped = stoppedGoodsFinder.heldOrLost(stops);
-        stopped.refs().stream().filter(ownBatches::contains).forEach(ref -> all.computeIfAbsent(ref, first -> new BitSet()).or(stopped.indices(ref)));
+        stopped.refs().stream()
+                .filter(ownBatches::contains)
+                .forEach(ref -> all.computeIfAbsent(ref, first -> new BitSet()).or(stopped.indices(ref)));
         return all;
     }
 

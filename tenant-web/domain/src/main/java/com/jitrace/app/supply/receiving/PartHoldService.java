@@ -66,7 +66,9 @@ public class PartHoldService {
             ReceivingGateRepository receivingGateRepository,
             PartHoldRepository partHoldRepository,
             GatePartStateRepository gatePartStateRepository,
-            GateForScanQueries gateForScanQueries, ReadModelQueries readModelQueries, PartQueries partQueries) {
+            GateForScanQueries gateForScanQueries,
+            ReadModelQueries readModelQueries,
+            PartQueries partQueries) {
         this.partQueries = partQueries;
         this.readModelQueries = readModelQueries;
         this.eventPublisher = eventPublisher;
@@ -92,9 +94,12 @@ public class PartHoldService {
         if (!(lot || items) || reason.isBlank() || reason.length() > REASON_CHARACTERS_MAX) {
             return new Malformed();
         }
-        return databases.inTransaction(who.organisation(), () -> whyEmpty(target)
-                .<Outcome>map(NoGoods::new)
-                .orElseGet(() -> new Placed(hold(who, List.of(target), reason).getFirst())));
+        return databases.inTransaction(
+                who.organisation(),
+                () -> whyEmpty(target)
+                        .<Outcome>map(NoGoods::new)
+                        .orElseGet(() ->
+                                new Placed(hold(who, List.of(target), reason).getFirst())));
     }
 
     private Optional<String> whyEmpty(PartHold.Target target) {

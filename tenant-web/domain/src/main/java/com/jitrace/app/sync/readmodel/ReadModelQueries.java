@@ -413,6 +413,7 @@ public class ReadModelQueries {
     public boolean isLotRecalled(String lot) {
         return recallsInForce().stream()
                 .map(CertifiedRecall::target)
-                .anyMatch(target -> target.scope().equals("lot") && target.target().equals(lot));
+                .anyMatch(target ->
+                        target.scope().equals("lot") && target.target().equals(lot));
     }
 }

@@ -83,8 +83,7 @@ public class StockQueries {
                 SELECT i.cause, e.ref, GREATEST(e.first_index, i.first_index) AS first_index, LEAST(e.last_index, i.last_index) AS last_index,
                   e.region AS places, ? AS holder
                 FROM (?) i JOIN rm_event e ON e.ref = i.ref AND e.act = 'sell'
-                  AND e.first_index <= i.last_index AND e.last_index >= i.first_index AND e.block_time > i.since""",
-                Sql.of(ReturnByNonSellerQueries.SELLER), items);
+                  AND e.first_index <= i.last_index AND e.last_index >= i.first_index AND e.block_time > i.since""", Sql.of(ReturnByNonSellerQueries.SELLER), items);
     }
 
     /**

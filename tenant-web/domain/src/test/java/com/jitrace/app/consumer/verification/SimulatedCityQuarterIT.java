@@ -167,7 +167,7 @@ class SimulatedCityQuarterIT {
                 Optional.empty(),
                 journey,
                 List.of(),
-false,
+                false,
                 Optional.empty(),
                 Optional.empty(),
                 territories.wayOf(state, journey, false, GoodsMarkKind.NONE),

@@ -206,7 +206,7 @@ class SimulatedQuarterIT {
                 Optional.empty(),
                 journey,
                 List.of(),
-false,
+                false,
                 Optional.of(new Verdict.Sale(
                                 LocalDate.ofEpochDay(firstDay + item.soldOn()).toString(), "", lot.market()))
                         .filter(sale -> sold),

@@ -338,7 +338,7 @@ class VerdictRulesTest {
                 sheet,
                 journey,
                 inside,
-false,
+                false,
                 sale,
                 recall,
                 territories.wayOf(state, journey, missing, goodsMark),

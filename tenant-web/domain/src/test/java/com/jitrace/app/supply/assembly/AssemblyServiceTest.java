@@ -163,7 +163,9 @@ class AssemblyServiceTest {
     }
 
     private String hold(PartHold.Target target) {
-        return ((PartHoldService.Placed) works.clerk(PartHoldService.class, partHoldService -> partHoldService.hold(target, "suspect"))).id();
+        return ((PartHoldService.Placed)
+                        works.clerk(PartHoldService.class, partHoldService -> partHoldService.hold(target, "suspect")))
+                .id();
     }
 
     private void recall(String batch) {

@@ -196,7 +196,11 @@ class GateLivesIT {
         if (hold == null) {
             holds.put(
                     index,
-                    ((PartHoldService.Placed) works.clerk(PartHoldService.class, partHoldService -> partHoldService.hold(PartHold.Target.ofItems(works.ref, index, index), "suspect"))).id());
+                    ((PartHoldService.Placed) works.clerk(
+                                    PartHoldService.class,
+                                    partHoldService -> partHoldService.hold(
+                                            PartHold.Target.ofItems(works.ref, index, index), "suspect")))
+                            .id());
         } else {
             works.admin(PartHoldService.class, partHoldService -> partHoldService.lift(hold, "cleared"));
         }

@@ -103,9 +103,16 @@ class RecallListsIT {
         Batch wine = BRAND.released(BRAND.product("Cider"), 6);
         assertThat(stopped(wine)).isEmpty();
 
-        String hold = BRAND.user.post("holds", wine.items(4, 99).and("reason", "Glass")).object().getString("hold");
+        String hold = BRAND.user
+                .post("holds", wine.items(4, 99).and("reason", "Glass"))
+                .object()
+                .getString("hold");
         assertThat(stopped(wine)).isEqualTo(wine.codes().subList(4, 6));
-        BRAND.user.post("goods-marks", Body.of("mark", "STOLEN").and("by", "CODES").and("goods", List.of(wine.code(1)))).expect(200);
+        BRAND.user
+                .post(
+                        "goods-marks",
+                        Body.of("mark", "STOLEN").and("by", "CODES").and("goods", List.of(wine.code(1))))
+                .expect(200);
         BRAND.admin.post("holds/" + hold + "/lifts", Body.EMPTY).expect(204);
 
         assertThat(stopped(wine)).containsExactly(wine.code(1));

@@ -40,9 +40,12 @@ class MovementRuleQueries {
 
     /** Whether a shipment stays with its sender or goes back. Judged in the brand's read model, which has every step. */
     boolean isBack(ItemRangeOrUnit goods, String sender, String addressee) {
-        if (addressee.isEmpty() || addressee.equals(sender) || readModelQueries.batch(goods.ref())
-                .filter(batch -> batch.brand().equals(addressee))
-                .isPresent()) {
+        if (addressee.isEmpty()
+                || addressee.equals(sender)
+                || readModelQueries
+                        .batch(goods.ref())
+                        .filter(batch -> batch.brand().equals(addressee))
+                        .isPresent()) {
             return true;
         }
         Map<String, Long> firstSteps = movementStepQueries.firstCustodyByParty(

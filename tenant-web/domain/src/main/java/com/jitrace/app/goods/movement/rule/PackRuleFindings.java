@@ -207,7 +207,10 @@ final class PackRuleFindings {
                         .filter(to -> !to.isEmpty())
                         .map(to -> new ProcessStep.Party(to, "", to.equals(brandParty))),
                 fields.values(typed));
-        item.enabled().own().filter(own -> hasForm).ifPresent(own -> keep(brand, own.result(step, item.context())));
+        item.enabled()
+                .own()
+                .filter(own -> hasForm)
+                .ifPresent(own -> keep(brand, own.result(step, item.context(), input.failed())));
         // only a gate can send back what it has not let in
         List<PackFinding> findings =
                 movement.act() == AuthorisableAct.RECEIVE && movement.procedure() != Movement.Procedure.GATE
@@ -216,7 +219,7 @@ final class PackRuleFindings {
         return hasForm
                         && item.enabled()
                                 .own()
-                                .filter(own -> !own.pack().passes(step, item.context()))
+                                .filter(own -> input.failed() || !own.pack().passes(step, item.context()))
                                 .isPresent()
                 ? Stream.concat(Stream.of(BrandOwnRulePack.NOT_PASSED), findings.stream())
                         .toList()

@@ -27,7 +27,11 @@ class StoppedGoodsRule implements MovementRule {
     private final MovementRuleQueries movementRuleQueries;
 
     @Inject
-    StoppedGoodsRule(Databases databases, SelectionResolver resolver, StoppedGoods stoppedGoods, MovementRuleQueries movementRuleQueries) {
+    StoppedGoodsRule(
+            Databases databases,
+            SelectionResolver resolver,
+            StoppedGoods stoppedGoods,
+            MovementRuleQueries movementRuleQueries) {
         this.databases = databases;
         this.resolver = resolver;
         this.stoppedGoods = stoppedGoods;
@@ -38,7 +42,8 @@ class StoppedGoodsRule implements MovementRule {
     public boolean appliesTo(Movement.Procedure procedure, AuthorisableAct act) {
         return act == AuthorisableAct.SELL
                 || act == AuthorisableAct.ASSEMBLE
-                || (act == AuthorisableAct.SHIP && (procedure == Movement.Procedure.PLAIN || procedure == Movement.Procedure.BRAND_ORDER));
+                || (act == AuthorisableAct.SHIP
+                        && (procedure == Movement.Procedure.PLAIN || procedure == Movement.Procedure.BRAND_ORDER));
     }
 
     @Override
@@ -53,10 +58,12 @@ class StoppedGoodsRule implements MovementRule {
         return stoppedGoods.among(share.items(), share.products()).stream()
                 .filter(stop -> switch (movement.act()) {
                     // refusing it would not bring the goods back, but hide who has sold them; an alert tells the brand
-                    case SELL -> !movement.input().alreadyHappened() || stop.why() == MovementRefusalReason.BLOCKED_PARTS;
+                    case SELL ->
+                        !movement.input().alreadyHappened() || stop.why() == MovementRefusalReason.BLOCKED_PARTS;
                     // a held item may be reworked, and the bench words the refusal of held parts itself
                     case ASSEMBLE -> stop.why() == MovementRefusalReason.LOST;
-                    default -> !movementRuleQueries.isBack(stop.goods(), share.party().id(), movement.addressee());
+                    default ->
+                        !movementRuleQueries.isBack(stop.goods(), share.party().id(), movement.addressee());
                 })
                 .toList();
     }

@@ -109,8 +109,15 @@ public sealed interface MovementAction {
 
     record Return() implements MovementAction {}
 
-    /** @param name of an industry pack's business step, {@code pack.step} */
-    record PackStep(String name) implements MovementAction {}
+    /**
+     * @param name of an industry pack's business step, {@code pack.step}
+     * @param failed whether its sender says that a test was not passed, whatever its values are
+     */
+    record PackStep(String name, boolean failed) implements MovementAction {
+        public PackStep(String name) {
+            this(name, false);
+        }
+    }
 
     /**
      * Stands for a correction or for work at the bench in a list that is only checked. Custody and packs are not asked about later steps with its

@@ -72,7 +72,8 @@ public class RecallRequestPage {
     public @Nullable String simulate() {
         List<RecallScope> scopes = scopes();
         Optional<RecallImpact> found = recallService.simulate(scopes);
-        Optional<String> refusal = found.map(known -> recallService.whyEmpty(scopes, known)).orElse(Optional.of("recalls.choose"));
+        Optional<String> refusal =
+                found.map(known -> recallService.whyEmpty(scopes, known)).orElse(Optional.of("recalls.choose"));
         effect = found.filter(known -> refusal.isEmpty()).orElse(null);
         return refusal.isPresent() ? consolePageContext.refuse(consolePageContext.say(refusal.get())) : null;
     }

@@ -111,10 +111,15 @@ public class PartHoldsResource {
     @APIResponseSchema(value = PlacedHold.class, responseCode = "200")
     public Response hold(HoldRequest request) {
         return switch (partHoldService.hold(request.target(), request.reason())) {
-            case PartHoldService.Placed placed -> Response.ok(new PlacedHold(placed.id())).build();
-            case PartHoldService.NoGoods none -> RestResponses.refused("NO_GOODS", "Nothing was held", List.of(RestResponses.Fault.of("", none.code())));
-            case PartHoldService.Malformed malformed -> throw RequestValidation.refuse("HOLD",
-                        "A hold names the id of a lot, or items of a batch, and has a reason of 1 to " + PartHoldService.REASON_CHARACTERS_MAX + " characters.");
+            case PartHoldService.Placed placed ->
+                Response.ok(new PlacedHold(placed.id())).build();
+            case PartHoldService.NoGoods none ->
+                RestResponses.refused("NO_GOODS", "Nothing was held", List.of(RestResponses.Fault.of("", none.code())));
+            case PartHoldService.Malformed malformed ->
+                throw RequestValidation.refuse(
+                        "HOLD",
+                        "A hold names the id of a lot, or items of a batch, and has a reason of 1 to "
+                                + PartHoldService.REASON_CHARACTERS_MAX + " characters.");
         };
     }
 

@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.IndustryPackFieldResponse;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
@@ -21,6 +22,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
+import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -63,6 +65,9 @@ public class BusinessStepsResource {
     @Inject
     private LastUserPlaceService lastUserPlaceService;
 
+    @Inject
+    private Clock clock;
+
     @GET
     @Operation(operationId = "listPackSteps", summary = "List the steps and fields of packs")
     public List<OfferedStepAnswer> all(@BeanParam ResponseLanguage language) {
@@ -86,7 +91,8 @@ public class BusinessStepsResource {
                         new RecordStepCommand(
                                 request.selection(),
                                 request.step(),
-                                request.where().or(lastUserPlaceService::ofOwnSite)),
+                                request.where().or(lastUserPlaceService::ofOwnSite),
+                                request.at().map(time -> RequestValidation.time(time, "at", clock.millis()))),
                         request.packValues()),
                 request.codes(),
                 language);

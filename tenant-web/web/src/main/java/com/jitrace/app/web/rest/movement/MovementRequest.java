@@ -163,6 +163,13 @@ public sealed interface MovementRequest extends GoodsFields, PlaceFields, Reques
             Optional<Integer> last,
             Optional<String> region,
             Optional<String> city,
+
+            @Schema(
+                    oneOf = {Long.class, String.class},
+                    implementation = Object.class,
+                    description = "When it was made, within the last 71 hours: milliseconds since 1970, or ISO 8601")
+            Optional<JsonValue> at,
+
             Optional<Map<String, String>> attributes)
             implements MovementRequest, PackValues {}
 

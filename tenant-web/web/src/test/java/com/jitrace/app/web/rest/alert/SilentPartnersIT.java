@@ -204,7 +204,9 @@ class SilentPartnersIT {
         assertThat(Shoppers.read(jars, 0, "FR-IDF").advice()).contains("in France.");
 
         APPLICATION.settleAndPublish();
-        BRAND.admin.record("sales", jars.items(1, 1).in("FR-IDF").and("at", APPLICATION.clock().millis() - 120_000));
+        BRAND.admin.record(
+                "sales",
+                jars.items(1, 1).in("FR-IDF").and("at", APPLICATION.clock().millis() - 120_000));
         APPLICATION.the(ShipmentAlertListener.class).review(BRAND.organisation.id());
 
         assertThat(items(only("LOST_GOODS_RECORDED")))

@@ -41,7 +41,9 @@ class PrintedLotsIT {
         BRAND.user.record("releases", tea.items(2, 5));
         BRAND.user.record("releases", Body.codes(tea.code(1), tea.code(6), tea.code(9)));
         BRAND.user.record("releases", tea.items(7, 7).and("lot", lot("b")));
-        BRAND.admin.post("assemblies/bills/" + tea.product(), Body.of("lines", List.of(line))).expect(201);
+        BRAND.admin
+                .post("assemblies/bills/" + tea.product(), Body.of("lines", List.of(line)))
+                .expect(201);
         BRAND.admin.record("assemblies", Body.of("item", tea.code(8)).and("parts", leaves.codes()));
 
         BRAND.approved("recalls", recall(Body.of("lot", lot("B"))));
@@ -89,18 +91,22 @@ class PrintedLotsIT {
 
     @Test
     void theMigrationRepairsItemsThatLostTheirPrintedLotAndWarnsOfItsRecall() throws IOException {
-        BRAND.approve(BRAND.user.post("print-orders", tea.items(0, 5).and("format", "CSV")).object().getString("approval"));
+        BRAND.approve(BRAND.user
+                .post("print-orders", tea.items(0, 5).and("format", "CSV"))
+                .object()
+                .getString("approval"));
         BRAND.user.record("releases", tea.items(0, 3));
         BRAND.user.record("releases", tea.items(9, 9).and("lot", lot("A")));
         BRAND.approved("recalls", recall(Body.of("lot", lot("A"))));
         execute(Sql.of("UPDATE print_order SET lot = ? WHERE ref = ?", lot("A"), tea.ref()));
         assertThat(recalled()).containsExactly(9);
 
-        try (InputStream migration = Objects.requireNonNull(getClass().getResourceAsStream("/db/organisation/V180__printed_lots.sql"))) {
+        try (InputStream migration =
+                Objects.requireNonNull(getClass().getResourceAsStream("/db/organisation/V180__printed_lots.sql"))) {
             execute(Sql.of(new String(migration.readAllBytes(), StandardCharsets.UTF_8)));
         }
         // a start wakes the listeners; here another event does
-BRAND.product("Green tea");
+        BRAND.user.post("print-orders", tea.items(9, 9).and("format", "CSV")).expect(202);
         APPLICATION.settleAndPublish();
 
         assertThat(recalled()).containsExactly(0, 1, 2, 3, 9);
@@ -110,11 +116,23 @@ BRAND.product("Green tea");
     @Test
     void aRecallOrHoldThatWouldReachNothingIsRefused() {
         print(tea.all(), "A");
-        String lotId = BRAND.organisation.as(Role.BRAND_ADMIN, () -> APPLICATION.the(Databases.class).inTransaction(
-                BRAND.organisation.id(), () -> APPLICATION.the(LotRepository.class).of(tea.product()).getFirst().id()));
+        String lotId = BRAND.organisation.as(
+                Role.BRAND_ADMIN,
+                () -> APPLICATION
+                        .the(Databases.class)
+                        .inTransaction(
+                                BRAND.organisation.id(),
+                                () -> APPLICATION
+                                        .the(LotRepository.class)
+                                        .of(tea.product())
+                                        .getFirst()
+                                        .id()));
 
-        assertThat(BRAND.admin.post("recalls", recall(Body.of("lot", lot("A")))).faults()).containsExactly("recall.empty-lot");
-        assertThat(BRAND.admin.post("recalls", recall(Body.of("product", BRAND.product("Planned")))).faults())
+        assertThat(BRAND.admin.post("recalls", recall(Body.of("lot", lot("A")))).faults())
+                .containsExactly("recall.empty-lot");
+        assertThat(BRAND.admin
+                        .post("recalls", recall(Body.of("product", BRAND.product("Planned"))))
+                        .faults())
                 .containsExactly("recall.empty-product");
         assertThat(Stream.of(
                                 Body.of("lot", lotId),
@@ -132,7 +150,9 @@ BRAND.product("Green tea");
         BRAND.user.record("releases", tea.items(2, 9));
         BRAND.approved("recalls", recall(Body.of("lot", lot("A"))));
 
-        assertThat(BRAND.user.post("lots/assignments", tea.items(2, 9).and("lot", lot("a"))).faults())
+        assertThat(BRAND.user
+                        .post("lots/assignments", tea.items(2, 9).and("lot", lot("a")))
+                        .faults())
                 .containsExactly("capture.into-recalled-lot");
         APPLICATION.settleAndPublish();
         assertThat(recalled()).containsExactly(0, 1);
@@ -145,9 +165,14 @@ BRAND.product("Green tea");
 
     /** Returns the path of the approved order. */
     private String print(Body items, String letter) {
-        BRAND.admin.post("lots", Body.of("product", tea.product()).and("lot", lot(letter))).expect(200);
+        BRAND.admin
+                .post("lots", Body.of("product", tea.product()).and("lot", lot(letter)))
+                .expect(200);
         APPLICATION.settleAndPublish();
-        JsonObject asked = BRAND.user.post("print-orders", items.and("format", "CSV").and("lot", lot(letter))).expect(202).object();
+        JsonObject asked = BRAND.user
+                .post("print-orders", items.and("format", "CSV").and("lot", lot(letter)))
+                .expect(202)
+                .object();
         BRAND.approve(asked.getString("approval"));
         APPLICATION.settleAndPublish();
         return "print-orders/" + asked.getString("id");
@@ -158,10 +183,16 @@ BRAND.product("Green tea");
     }
 
     private List<Integer> recalled() {
-        return IntStream.range(0, 10).filter(item -> tea.state(item).equals("RECALLED")).boxed().toList();
+        return IntStream.range(0, 10)
+                .filter(item -> tea.state(item).equals("RECALLED"))
+                .boxed()
+                .toList();
     }
 
     private static void execute(Sql statement) {
-        APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> { statement.execute(session); return true; });
+        APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> {
+            statement.execute(session);
+            return true;
+        });
     }
 }

@@ -33,7 +33,8 @@ class StoppedGoodsIT {
 
     @BeforeAll
     static void authorise() {
-        List.of(SHOP, KIOSK).forEach(partner -> partner.authorise(TestPartner.scope("receive", "ship", "sell", "return")));
+        List.of(SHOP, KIOSK)
+                .forEach(partner -> partner.authorise(TestPartner.scope("receive", "ship", "sell", "return")));
     }
 
     @Test
@@ -44,8 +45,10 @@ class StoppedGoodsIT {
         Reply sale = SHOP.distributor.post("sales", juice.items(0, 1).in(TestPartner.REGION));
         assertThat(sale.faults()).containsExactly("capture.on-hold");
         assertThat(sale.text()).doesNotContain("Glass");
-        assertThat(SHOP.distributor.post("shipments", shipment(1, KIOSK.party)).faults()).containsExactly("capture.on-hold");
-        assertThat(BRAND.user.post("shipments", shipment(3, SHOP.party)).faults()).containsExactly("capture.on-hold");
+        assertThat(SHOP.distributor.post("shipments", shipment(1, KIOSK.party)).faults())
+                .containsExactly("capture.on-hold");
+        assertThat(BRAND.user.post("shipments", shipment(3, SHOP.party)).faults())
+                .containsExactly("capture.on-hold");
         SHOP.distributor.record("sales", item(0));
         SHOP.distributor.record("shipments", shipment(1, BRAND.party));
         BRAND.user.record("receipts", item(1));
@@ -61,7 +64,10 @@ class StoppedGoodsIT {
         String unit = BRAND.user.record("packings", juice.items(1, 2)).getString("unit");
         hold(Body.of("lot", lotId()));
 
-        assertThat(BRAND.user.post("shipments", Body.of("unit", unit).and("to", SHOP.party)).faults()).containsExactly("capture.on-hold");
+        assertThat(BRAND.user
+                        .post("shipments", Body.of("unit", unit).and("to", SHOP.party))
+                        .faults())
+                .containsExactly("capture.on-hold");
         assertThat(BRAND.user.post("sales", item(0)).faults()).containsExactly("capture.on-hold");
         assertThat(juice.verdict(0).getString("assessment")).isEqualTo("WARNING");
         BRAND.user.record("sales", item(3));
@@ -77,7 +83,9 @@ class StoppedGoodsIT {
             assertThat(verdict.toString()).contains("status.held").doesNotContain("Glass");
         });
         assertThat(juice.verdict(0).getString("headline")).endsWith("The brand is checking this item.");
-        assertThat(new VerdictWording(APPLICATION.the(VerdictService.class).verify(juice.code(1)), Texts.in(Language.ENGLISH)).notes())
+        assertThat(new VerdictWording(
+                                APPLICATION.the(VerdictService.class).verify(juice.code(1)), Texts.in(Language.ENGLISH))
+                        .notes())
                 .anyMatch(note -> note.contains("is checking this item"));
         assertThat(List.of(juice.state(0), juice.state(1))).containsExactly("OPEN", "SOLD");
         assertThat(juice.verdict(2).getString("assessment")).isEqualTo("CLEAR");
@@ -88,12 +96,19 @@ class StoppedGoodsIT {
     void stolenGoodsCanBeReceivedButNeitherSoldShippedOnNorBuiltIn() {
         Batch hampers = issuedWithJuiceInTheirBill();
         SHOP.expects(juice.items(0, 0));
-        BRAND.user.post("goods-marks", Body.of("mark", "STOLEN").and("by", "CODES").and("goods", juice.codes().subList(0, 2))).expect(200);
+        BRAND.user
+                .post(
+                        "goods-marks",
+                        Body.of("mark", "STOLEN")
+                                .and("by", "CODES")
+                                .and("goods", juice.codes().subList(0, 2)))
+                .expect(200);
 
         SHOP.distributor.record("receipts", item(0));
 
         assertThat(SHOP.distributor.post("sales", item(0)).faults()).containsExactly("capture.lost");
-        assertThat(SHOP.distributor.post("shipments", shipment(0, KIOSK.party)).faults()).containsExactly("capture.lost");
+        assertThat(SHOP.distributor.post("shipments", shipment(0, KIOSK.party)).faults())
+                .containsExactly("capture.lost");
         assertThat(BRAND.user.post("assemblies", building(hampers, 1)).faults()).containsExactly("capture.lost");
         SHOP.distributor.record("shipments", shipment(0, BRAND.party));
     }
@@ -107,7 +122,10 @@ class StoppedGoodsIT {
         hold(juice.items(0, 0));
 
         Body hamper = hampers.all().in(TestPartner.REGION);
-        assertThat(SHOP.distributor.post("shipments", hamper.and("to", KIOSK.party)).faults()).containsExactly("capture.blocked-parts");
+        assertThat(SHOP.distributor
+                        .post("shipments", hamper.and("to", KIOSK.party))
+                        .faults())
+                .containsExactly("capture.blocked-parts");
         assertThat(SHOP.distributor.post("sales", hamper).faults()).containsExactly("capture.blocked-parts");
         assertThat(hampers.verdict(0).toString()).contains("status.held").doesNotContain("Juice", "part-held");
     }
@@ -121,13 +139,20 @@ class StoppedGoodsIT {
         APPLICATION.clock().move(Duration.ofMinutes(10));
         long now = APPLICATION.clock().millis();
 
-        assertThat(SHOP.distributor.post("sales", item(1).and("at", now)).faults()).as("a till that is online").containsExactly("capture.on-hold");
-        SHOP.distributor.record("sales", item(1).and("at", now - Duration.ofMinutes(5).toMillis()));
+        assertThat(SHOP.distributor.post("sales", item(1).and("at", now)).faults())
+                .as("a till that is online")
+                .containsExactly("capture.on-hold");
+        SHOP.distributor.record(
+                "sales", item(1).and("at", now - Duration.ofMinutes(5).toMillis()));
 
         assertThat(alerts()).singleElement().satisfies(alert -> {
             assertThat(alert.getInt("items")).isOne();
             assertThat(alert.toString()).contains(SHOP.party);
-            assertThat(BRAND.admin.get("alerts/" + alert.getInt("id")).expect(200).text()).contains(juice.ref());
+            assertThat(BRAND.admin
+                            .get("alerts/" + alert.getInt("id"))
+                            .expect(200)
+                            .text())
+                    .contains(juice.ref());
         });
         BRAND.admin.post("holds/" + hold + "/lifts", Body.EMPTY).expect(204);
         assertThat(alerts()).isEmpty();
@@ -135,27 +160,46 @@ class StoppedGoodsIT {
 
     @Test
     void anotherBrandCannotHoldTheseGoods() {
-        assertThat(TestBrand.shared().admin.post("holds", juice.all().and("reason", "Glass")).faults()).containsExactly("hold.unknown-batch");
+        assertThat(TestBrand.shared()
+                        .admin
+                        .post("holds", juice.all().and("reason", "Glass"))
+                        .faults())
+                .containsExactly("hold.unknown-batch");
     }
 
     private List<JsonObject> alerts() {
         APPLICATION.the(ShipmentAlertListener.class).review(BRAND.organisation.id());
-        return BRAND.admin.list("alerts").stream().filter(alert -> alert.getString("kind").equals("HELD_GOODS_SOLD")).toList();
+        return BRAND.admin.list("alerts").stream()
+                .filter(alert -> alert.getString("kind").equals("HELD_GOODS_SOLD"))
+                .toList();
     }
 
     private static String hold(Body goods) {
-        return BRAND.user.post("holds", goods.and("reason", "Glass in the bottle")).expect(200).object().getString("hold");
+        return BRAND.user
+                .post("holds", goods.and("reason", "Glass in the bottle"))
+                .expect(200)
+                .object()
+                .getString("hold");
     }
 
     private String lotId() {
-        return APPLICATION.the(Databases.class).inTransaction(
-                BRAND.organisation.id(), () -> APPLICATION.the(LotRepository.class).of(juice.product()).getFirst().id());
+        return APPLICATION
+                .the(Databases.class)
+                .inTransaction(
+                        BRAND.organisation.id(),
+                        () -> APPLICATION
+                                .the(LotRepository.class)
+                                .of(juice.product())
+                                .getFirst()
+                                .id());
     }
 
     private Batch issuedWithJuiceInTheirBill() {
         Batch hampers = BRAND.issued(BRAND.product("Hamper"), 1);
         Body line = Body.of("part", juice.product()).and("quantity", 1).and("tracing", "PIECE");
-        BRAND.admin.post("assemblies/bills/" + hampers.product(), Body.of("lines", List.of(line))).expect(201);
+        BRAND.admin
+                .post("assemblies/bills/" + hampers.product(), Body.of("lines", List.of(line)))
+                .expect(201);
         return hampers;
     }
 
