@@ -24,14 +24,12 @@ public final class PackTexts {
     private static final int GROUPED_FROM = 10_000;
 
     private final String name;
-    private final List<ProductAttribute> attributes;
     private final Locale language;
     private final Map<String, String> own;
     private final ResourceBundle platform;
 
-    private PackTexts(String name, List<ProductAttribute> attributes, Locale language, Map<String, String> own) {
+    private PackTexts(String name, Locale language, Map<String, String> own) {
         this.name = name;
-        this.attributes = List.copyOf(attributes);
         this.language = language;
         this.own = own;
         this.platform = PLATFORM.in(
@@ -53,7 +51,7 @@ public final class PackTexts {
             }
             own.putAll(asMap(messages.in(writtenIn(pack, language), loader)));
         });
-        return new PackTexts(pack.name(), pack.attributes(), language, Collections.unmodifiableMap(own));
+        return new PackTexts(pack.name(), language, Collections.unmodifiableMap(own));
     }
 
     /** The language that its readers get: for one of the console's that the pack lacks, the first that it has. */
@@ -72,7 +70,7 @@ public final class PackTexts {
 
     /** Texts that come from no bundle. */
     public static PackTexts of(String name, Map<String, String> texts, Locale language) {
-        return new PackTexts(name, List.of(), language, Map.copyOf(texts));
+        return new PackTexts(name, language, Map.copyOf(texts));
     }
 
     public Locale language() {
