@@ -177,7 +177,7 @@ class BrandToBrandIT {
         CELLS.admin.post(minor + "/holds", Body.EMPTY).expect(200);
         assertThat(line.warned()).containsExactly(line.standIn(cells.code(3)));
         assertThat(line.held()).isEmpty();
-        assertThat(line.send(cells.items(0, 0)).faults()).containsExactly("supply.on-hold");
+        assertThat(line.send(cells.items(0, 0)).faults()).containsExactly("capture.on-hold");
         assertThat(dealer.distributor.get("notices").text()).contains("quality.held-inside", "quality.passed-through");
         CELLS.admin
                 .post(minor + "/warnings", Body.of("words", "The print fades"))
