@@ -112,7 +112,7 @@ public final class BrandOwnRulePack {
     }
 
     public EnabledPack enabled() {
-        return new EnabledPack(description, Values.NONE, true, Optional.of(this));
+        return new EnabledPack(description, Values.NONE, true, false, Optional.of(this));
     }
 
     /** Whether a rule names a fact of this kind. */

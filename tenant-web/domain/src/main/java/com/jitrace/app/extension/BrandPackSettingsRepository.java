@@ -19,14 +19,15 @@ class BrandPackSettingsRepository {
     }
 
     List<BrandPackSettings> all() {
-        return Sql.of("SELECT pack, enabled, settings, stop_on_failure FROM pack_choice")
+        return Sql.of("SELECT pack, enabled, settings, stop_on_failure, goods_released FROM pack_choice")
                 .list(
                         session,
                         row -> new BrandPackSettings(
                                 row.getString("pack"),
                                 row.getBoolean("enabled"),
                                 CanonicalValueJson.read(row.getString("settings")),
-                                row.getBoolean("stop_on_failure")));
+                                row.getBoolean("stop_on_failure"),
+                                row.getBoolean("goods_released")));
     }
 
     void store(BrandPackSettings choice) {
@@ -38,6 +39,13 @@ class BrandPackSettingsRepository {
                         choice.enabled(),
                         CanonicalValueJson.json(choice.settings()).toString(),
                         choice.stopOnFailure())),
-                " ON DUPLICATE KEY UPDATE enabled = VALUES(enabled), settings = VALUES(settings), stop_on_failure = VALUES(stop_on_failure)");
+                " ON DUPLICATE KEY UPDATE enabled = VALUES(enabled), settings = VALUES(settings), stop_on_failure = VALUES(stop_on_failure),"
+                        + " goods_released = goods_released AND NOT VALUES(enabled)");
+    }
+
+    /** It changes nothing for a pack that is on. */
+    void releaseGoods(String pack) {
+        Sql.of("UPDATE pack_choice SET goods_released = 1 WHERE pack = ? AND enabled = 0", pack)
+                .execute(session);
     }
 }

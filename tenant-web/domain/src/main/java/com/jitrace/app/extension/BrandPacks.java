@@ -15,6 +15,7 @@ public final class BrandPacks {
     private final List<BrandPackSettings> choices;
     private final BrandOwnRulePack own;
     private final List<EnabledPack> enabled;
+    private final List<EnabledPack> retaining;
 
     BrandPacks(List<PackDescription> installed, List<BrandPackSettings> choices, BrandOwnRulePack own) {
         this.installed = installed;
@@ -26,6 +27,19 @@ public final class BrandPacks {
                         .map(choice -> new EnabledPack(
                                 pack, pack.settingFields().values(choice.settings()), choice.stopOnFailure())))
                 .toList();
+        this.retaining = installed.stream()
+                .filter(pack -> !pack.businessSteps().isEmpty())
+                .flatMap(pack -> choices.stream()
+                        .filter(choice ->
+                                !choice.goodsReleased() && choice.pack().equals(pack.id()))
+                        .map(choice -> new EnabledPack(
+                                pack, pack.settingFields().values(choice.settings()), false, true, Optional.empty())))
+                .toList();
+    }
+
+    /** The installed packs whose stops hold for goods with their steps, whatever the switch and the product's fields say. */
+    public List<EnabledPack> retaining() {
+        return retaining;
     }
 
     public List<PackDescription> installed() {
@@ -46,10 +60,10 @@ public final class BrandPacks {
         return choices.stream().filter(choice -> choice.pack().equals(pack)).findFirst();
     }
 
-    /** Switched on, but no longer installed. */
+    /** No longer installed, although they are on, or their goods are not released. */
     public List<BrandPackSettings> missing() {
         return choices.stream()
-                .filter(choice -> choice.enabled()
+                .filter(choice -> !choice.goodsReleased()
                         && installed.stream().noneMatch(pack -> pack.id().equals(choice.pack())))
                 .toList();
     }

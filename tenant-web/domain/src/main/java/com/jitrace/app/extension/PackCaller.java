@@ -35,6 +35,8 @@ public class PackCaller {
     /** The code of a problem or finding when the pack has failed. */
     public static final String NOT_CHECKED = "packs.not-checked";
 
+    static final String REASONS_MISSING = "packs.reasons-missing";
+
     private final InstalledPackRegistry installedPackRegistry;
     private final Duration limit;
 
@@ -95,7 +97,7 @@ public class PackCaller {
                 .orElseGet(() -> List.of(PackFinding.ofFailure(item.pack(), Finding.Severity.WARN, NOT_CHECKED)));
     }
 
-    /** A failure is said, because the missing reason may be a warning. */
+    /** A failure advises against the item, because the missing reason may be a stop. */
     public List<PackFinding> verdictReasons(PackItemView item) {
         PackDescription pack = item.pack();
         return call(
@@ -107,9 +109,9 @@ public class PackCaller {
                                                         reader.language().locale())
                                                 .say(item.translated(finding.text(), reader))))
                                 .toList())
-                .orElseGet(() -> List.of(PackFinding.ofFailure(pack, Finding.Severity.NOTE, "packs.reasons-missing")
+                .orElseGet(() -> List.of(PackFinding.ofFailure(pack, Finding.Severity.STOP, REASONS_MISSING)
                         .forConsumers(reader -> reader.say(
-                                "packs.reasons-missing",
+                                REASONS_MISSING,
                                 pack.texts(reader.language().locale()).name()))));
     }
 

@@ -41,6 +41,16 @@ public record PackFinding(
         return new PackFinding(pack.id(), severity, key, BilingualText.of(key, pack.name()));
     }
 
+    /** For the verdict on an item whose pack is not installed. */
+    public static PackFinding ofMissingReasons(String pack, BilingualText name) {
+        return new PackFinding(
+                        pack,
+                        Finding.Severity.STOP,
+                        PackCaller.REASONS_MISSING,
+                        BilingualText.of(PackCaller.REASONS_MISSING, name))
+                .forConsumers(reader -> reader.say(PackCaller.REASONS_MISSING, name.in(reader.language())));
+    }
+
     public boolean stops() {
         return severity == Finding.Severity.STOP;
     }

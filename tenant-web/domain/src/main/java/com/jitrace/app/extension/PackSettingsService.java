@@ -4,10 +4,13 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.approval.ApprovalRequestContent;
+import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.text.LocalisableMessage;
+import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -25,6 +28,7 @@ public class PackSettingsService {
     private final SecurityLog log;
     private final BrandPackSettingsRepository brandPackSettingsRepository;
     private final PackStepCursorRepository packStepCursorRepository;
+    private final ApprovalService approvalService;
 
     @Inject
     PackSettingsService(
@@ -33,7 +37,9 @@ public class PackSettingsService {
             InstalledPackRegistry installedPackRegistry,
             SecurityLog log,
             BrandPackSettingsRepository brandPackSettingsRepository,
-            PackStepCursorRepository packStepCursorRepository) {
+            PackStepCursorRepository packStepCursorRepository,
+            ApprovalService approvalService) {
+        this.approvalService = approvalService;
         this.unitOfWork = unitOfWork;
         this.enabledPackCache = enabledPackCache;
         this.installedPackRegistry = installedPackRegistry;
@@ -73,6 +79,27 @@ public class PackSettingsService {
         return faults.isEmpty()
                 ? store(new BrandPackSettings(typed.pack(), true, settings, typed.stopOnFailure()))
                 : new SaveResult.NotStored(faults);
+    }
+
+    /** Whether the pack is off, and goods with its steps would still be under its stops. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+    public boolean retainsGoods(String pack) {
+        BrandPacks own = own();
+        return !choice(pack).enabled()
+                && (own.retaining().stream().anyMatch(one -> one.pack().id().equals(pack))
+                        || own.missing().stream().anyMatch(one -> one.pack().equals(pack)));
+    }
+
+    /** Asks another administrator to free those goods. Returns the request's id; empty unless the pack {@linkplain #retainsGoods retains goods}. */
+    public Optional<String> askToReleaseGoods(String pack) {
+        return retainsGoods(pack)
+                ? Optional.of(unitOfWork.inTransaction(() -> approvalService
+                        .ask(new ApprovalRequestContent(
+                                PackGoodsReleaseHandler.KIND,
+                                pack,
+                                CanonicalJson.EMPTY.with(PackGoodsReleaseHandler.PACK, pack)))
+                        .id()))
+                : Optional.empty();
     }
 
     private SaveResult store(BrandPackSettings choice) {

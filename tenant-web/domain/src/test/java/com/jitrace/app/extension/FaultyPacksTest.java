@@ -79,7 +79,7 @@ class FaultyPacksTest {
                     "verdictReasons",
                     (calls, item) -> assertThat(calls.verdictReasons(item))
                             .map(PackFinding::severity)
-                            .containsExactly(Finding.Severity.NOTE)),
+                            .containsExactly(Finding.Severity.STOP)),
             Map.entry(
                     "consumerSections",
                     (calls, item) ->

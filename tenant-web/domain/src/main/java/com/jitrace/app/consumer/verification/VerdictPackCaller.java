@@ -12,6 +12,7 @@ import com.jitrace.app.extension.PackPageSection;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.context.ElectronicLabelAddress;
+import com.jitrace.app.goods.context.MissingPackFinder;
 import com.jitrace.app.goods.context.PackContextPurpose;
 import com.jitrace.app.goods.context.PackItemContextFactory;
 import com.jitrace.app.goods.translation.BrandTextTranslationRepository;
@@ -53,6 +54,7 @@ public class VerdictPackCaller {
     private final BrandTextTranslationRepository brandTextTranslationRepository;
     private final PublicStepAndFileReader publicStepAndFileReader;
     private final CommitmentOpeningRepository commitmentOpeningRepository;
+    private final MissingPackFinder missingPackFinder;
 
     @Inject
     VerdictPackCaller(
@@ -63,7 +65,9 @@ public class VerdictPackCaller {
             PackFieldLabelStore packFieldLabelStore,
             BrandTextTranslationRepository brandTextTranslationRepository,
             PublicStepAndFileReader publicStepAndFileReader,
-            CommitmentOpeningRepository commitmentOpeningRepository) {
+            CommitmentOpeningRepository commitmentOpeningRepository,
+            MissingPackFinder missingPackFinder) {
+        this.missingPackFinder = missingPackFinder;
         this.brandTextTranslationRepository = brandTextTranslationRepository;
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
@@ -81,27 +85,41 @@ public class VerdictPackCaller {
                 PackContextPurpose.Purpose.CONSUMER,
                 organisationDirectory.ownParty(item.brand()).map(Party::id).orElse(""),
                 Instant.ofEpochMilli(verdict.record().checkedAt()));
+        List<ItemStateRun.Span> span = List.of(new ItemStateRun.Span(item.index(), item.index()));
+        boolean hasSteps = verdict.events().stream().anyMatch(ItemJourneyStep::isBusinessStep);
         List<PackItemView> items = databases
                 .readOnly(
                         item.brand(),
                         () -> packItemContextFactory.of(
                                 query.withOwn(packItemContextFactory.packs().own(), RuleDefinition.VERDICT),
                                 item.ref(),
-                                List.of(new ItemStateRun.Span(item.index(), item.index()))))
+                                span,
+                                hasSteps ? packItemContextFactory.packs().retaining() : List.of()))
                 .stream()
                 .flatMap(group -> group.packs().stream())
                 .map(one -> one.translatedBy(values ->
                         databases.readOnly(item.brand(), () -> brandTextTranslationRepository.cached(values))))
                 .toList();
-        List<PackFinding> findings = items.stream()
-                .flatMap(one -> packCaller.verdictReasons(one).stream())
+        Stream<PackFinding> ofMissing =
+                databases.readOnly(item.brand(), () -> missingPackFinder.among(item.ref(), span)).stream()
+                        .map(waiting -> PackFinding.ofMissingReasons(
+                                waiting.pack(), packFieldLabelStore.ofPack(waiting.pack())));
+        List<PackFinding> findings = Stream.concat(
+                        items.stream()
+                                .flatMap(one -> packCaller.verdictReasons(one).stream()
+                                        .filter(finding -> finding.stops()
+                                                || !one.enabled().onlyStops())),
+                        ofMissing)
                 .sorted(Comparator.comparing(PackFinding::severity))
                 .toList();
         List<PublishedItemFact> facts = databases.readOnly(
                 item.brand(),
                 () -> publicStepAndFileReader.of(packItemContextFactory.packs().own(), item.ref(), item.index()));
         return new ProvableVerdict(
-                verdict.with(new PackVerdictReasons(items, findings, facts)), answer.ground(), answer.checked());
+                verdict.with(new PackVerdictReasons(
+                        items.stream().filter(one -> !one.enabled().onlyStops()).toList(), findings, facts)),
+                answer.ground(),
+                answer.checked());
     }
 
     /** @param wanted the consumer's languages, best first; a pack may have more than the page */
@@ -199,7 +217,7 @@ public class VerdictPackCaller {
 
     private Map<String, String> stepLabels(OrganisationId brand, BrandPacks packs, Verdict verdict, Language language) {
         List<String> documents = verdict.events().stream()
-                .filter(event -> event.act().equals("observe") && !event.doc().isEmpty())
+                .filter(ItemJourneyStep::isBusinessStep)
                 .map(ItemJourneyStep::doc)
                 .toList();
         Map<String, String> all = new HashMap<>();

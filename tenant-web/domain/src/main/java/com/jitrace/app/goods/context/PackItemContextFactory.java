@@ -92,18 +92,25 @@ public class PackItemContextFactory {
 
     /** @param spans ascending and disjoint */
     public List<SimilarItemGroup> of(PackContextPurpose query, String ref, List<ItemStateRun.Span> spans) {
+        return of(query, ref, spans, List.of());
+    }
+
+    /** @param retaining further packs, each of which gets only the items that have one of its steps; see {@link BrandPacks#retaining} */
+    public List<SimilarItemGroup> of(
+            PackContextPurpose query, String ref, List<ItemStateRun.Span> spans, List<EnabledPack> retaining) {
         return batch(
                         query,
                         ref,
                         new ItemStateRun.Span(
-                                spans.getFirst().first(), spans.getLast().last()))
+                                spans.getFirst().first(), spans.getLast().last()),
+                        retaining)
                 .map(batch -> batch.groups(journeyGrouper.of(ref, spans, batch.cuts())))
                 .orElse(List.of());
     }
 
     /** The items of a step as they were right after it, with their present lot and recalls; without those for which it was corrected. */
     public List<SimilarItemGroup> after(PackContextPurpose query, ItemJourneyStep step) {
-        return batch(query, step.ref(), new ItemStateRun.Span(step.first(), step.last()))
+        return batch(query, step.ref(), new ItemStateRun.Span(step.first(), step.last()), List.of())
                 .map(batch -> batch.groups(leftBy(step, journeyGrouper.upTo(step, batch.cuts()))))
                 .orElse(List.of());
     }
@@ -118,7 +125,7 @@ public class PackItemContextFactory {
             if (step.first() < step.last()) {
                 groups.put(step.id(), after(queries.apply(step), step));
             } else {
-                batch(queries.apply(step), step.ref(), new ItemStateRun.Span(step.first(), step.last()))
+                batch(queries.apply(step), step.ref(), new ItemStateRun.Span(step.first(), step.last()), List.of())
                         .ifPresent(batch -> {
                             batches.put(step.id(), batch);
                             single.computeIfAbsent(step.ref(), ref -> new ArrayList<>())
@@ -217,14 +224,30 @@ public class PackItemContextFactory {
         return values;
     }
 
-    private Optional<OfBatch> batch(PackContextPurpose query, String ref, ItemStateRun.Span all) {
+    private Optional<OfBatch> batch(
+            PackContextPurpose query, String ref, ItemStateRun.Span all, List<EnabledPack> retaining) {
         BrandPacks brand = enabledPackCache.of();
-        return brand.enabled().isEmpty() && query.own().isEmpty()
+        return brand.enabled().isEmpty() && query.own().isEmpty() && retaining.isEmpty()
                 ? Optional.empty()
                 : packContextCache
                         .product(ref)
-                        .map(product -> new OfBatch(query, ref, all, product, concerned(query, brand, product)))
+                        .map(product -> new OfBatch(
+                                query, ref, all, product, joined(concerned(query, brand, product), retaining)))
                         .filter(batch -> !batch.enabled.isEmpty());
+    }
+
+    private static List<EnabledPack> joined(List<EnabledPack> concerned, List<EnabledPack> retaining) {
+        Set<String> ids = concerned.stream().map(one -> one.pack().id()).collect(Collectors.toSet());
+        return Stream.concat(
+                        concerned.stream(),
+                        retaining.stream()
+                                .filter(one -> !ids.contains(one.pack().id())))
+                .toList();
+    }
+
+    private static boolean hasStepOfItsPack(PackItemView item) {
+        return item.pack().businessSteps().stream()
+                .anyMatch(step -> item.context().last(step.id()).isPresent());
     }
 
     /** For rules a pack's passport also marks a product as one of its industry, so that empty product fields switch no stop off. */
@@ -296,6 +319,7 @@ public class PackItemContextFactory {
                                 context(pack, journey, steps),
                                 circumstances(pack, journey.run()),
                                 BrandTranslations.EMPTY))
+                        .filter(item -> !item.enabled().onlyStops() || hasStepOfItsPack(item))
                         .toList();
                 ItemStateRun run = journey.run();
                 if (!groups.isEmpty()

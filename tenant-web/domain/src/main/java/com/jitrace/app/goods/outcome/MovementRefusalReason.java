@@ -68,6 +68,8 @@ public enum MovementRefusalReason {
     BLOCKED_PARTS,
     /** A rule of an industry pack stops the step; {@link MovementObstacle#other} is the code of its finding. */
     PACK_RULE,
+    /** The pack {@link MovementObstacle#other} would have to check the step, and is not installed. */
+    PACK_MISSING,
     /** Only some items of a unit are named. */
     TORN;
 

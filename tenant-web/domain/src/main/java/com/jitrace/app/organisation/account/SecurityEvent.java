@@ -54,6 +54,7 @@ public class SecurityEvent {
         THRESHOLDS_CHANGED,
         PACK_ON,
         PACK_OFF,
+        PACK_GOODS_RELEASED,
         ROUTE_SAVED,
         ROUTE_DELETED,
         END_ANNOUNCED,

@@ -250,6 +250,11 @@ public class ItemJourneyStep {
         return capturedAt > 0 ? capturedAt : blockTime;
     }
 
+    /** Whether it may be a step of a pack; only the opening of its document says which. */
+    public boolean isBusinessStep() {
+        return act().equals("observe") && !doc().isEmpty();
+    }
+
     public long blockTime() {
         return blockTime;
     }

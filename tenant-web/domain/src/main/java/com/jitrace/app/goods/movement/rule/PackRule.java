@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.movement.rule;
 
 import com.jitrace.app.extension.BrandOwnRulePack;
-import com.jitrace.app.extension.BrandPackSettings;
 import com.jitrace.app.extension.BrandPacks;
+import com.jitrace.app.extension.EnabledPack;
 import com.jitrace.app.extension.EnabledPackCache;
 import com.jitrace.app.extension.PackCaller;
 import com.jitrace.app.goods.code.CodeLookup;
@@ -23,20 +23,23 @@ import java.util.Set;
 /** Asks the packs that the goods' brands have switched on, and their own rules. They cannot stop what mends a record or brings goods back to their brand by its order. */
 @ApplicationScoped
 class PackRule implements MovementRule {
-    private static final Set<Movement.Procedure> NOT_ASKED =
+    static final Set<Movement.Procedure> NOT_ASKED =
             EnumSet.of(Movement.Procedure.CORRECTION, Movement.Procedure.SETTLEMENT, Movement.Procedure.BRAND_ORDER);
 
     private final PlannedGoodsReader plannedGoodsReader;
     private final EnabledPackCache enabledPackCache;
     private final PackCaller packCaller;
     private final CodeLookup codeLookup;
+    private final OnwardMovementCheck onwardMovementCheck;
 
     @Inject
     PackRule(
             PlannedGoodsReader plannedGoodsReader,
             EnabledPackCache enabledPackCache,
             PackCaller packCaller,
-            CodeLookup codeLookup) {
+            CodeLookup codeLookup,
+            OnwardMovementCheck onwardMovementCheck) {
+        this.onwardMovementCheck = onwardMovementCheck;
         this.codeLookup = codeLookup;
         this.plannedGoodsReader = plannedGoodsReader;
         this.enabledPackCache = enabledPackCache;
@@ -56,7 +59,9 @@ class PackRule implements MovementRule {
     @Override
     public boolean seesEachRequestAlone(Set<OrganisationId> brands) {
         return brands.stream()
-                .anyMatch(brand -> !enabledPackCache.of(brand).enabled().isEmpty());
+                .map(enabledPackCache::of)
+                .anyMatch(packs ->
+                        !packs.enabled().isEmpty() || !packs.retaining().isEmpty());
     }
 
     @Override
@@ -66,16 +71,21 @@ class PackRule implements MovementRule {
 
     @Override
     public MovementRuleResult judge(OrganisationId self, Movement movement) {
-        PackRuleFindings judgement = new PackRuleFindings(movement, packCaller, codeLookup::isGuessable);
+        PackRuleFindings judgement =
+                new PackRuleFindings(movement, packCaller, onwardMovementCheck, codeLookup::isGuessable);
         for (SelectionBrandShare share : movement.shares()) {
             BrandPacks brand = enabledPackCache.of(share.party().tenant());
-            brand.missing().stream().filter(BrandPackSettings::stopOnFailure).forEach(judgement::refuseFor);
+            brand.missing().stream()
+                    .filter(missing -> missing.enabled() && missing.stopOnFailure())
+                    .forEach(judgement::refuseFor);
             Optional<BrandOwnRulePack> own = Optional.of(brand.own()).filter(rules -> areAsked(rules, movement));
+            List<EnabledPack> retaining =
+                    OnwardMovementCheck.isPossible(movement, share) ? brand.retaining() : List.of();
             judgement.add(
                     share,
-                    brand.enabled().isEmpty() && own.isEmpty()
+                    brand.enabled().isEmpty() && own.isEmpty() && retaining.isEmpty()
                             ? PlannedGoodsReader.Found.NONE
-                            : plannedGoodsReader.of(self, movement, share, own));
+                            : plannedGoodsReader.of(self, movement, share, own, retaining));
         }
         return judgement.ruling();
     }

@@ -47,6 +47,7 @@ final class PackRuleFindings {
     private final Movement movement;
     private final MovementDetailsInput input;
     private final PackCaller packCaller;
+    private final OnwardMovementCheck onwardMovementCheck;
     private final Predicate<String> isGuessable;
     private final Set<MovementRefusal> refusals = new LinkedHashSet<>();
     private final List<MovementRuleResult.Remark> remarks = new ArrayList<>();
@@ -55,7 +56,12 @@ final class PackRuleFindings {
     private final Map<List<Object>, List<PackFinding>> answers = new HashMap<>();
 
     /** @param isGuessable of a batch */
-    PackRuleFindings(Movement movement, PackCaller packCaller, Predicate<String> isGuessable) {
+    PackRuleFindings(
+            Movement movement,
+            PackCaller packCaller,
+            OnwardMovementCheck onwardMovementCheck,
+            Predicate<String> isGuessable) {
+        this.onwardMovementCheck = onwardMovementCheck;
         this.movement = movement;
         this.input = movement.input();
         this.packCaller = packCaller;
@@ -80,14 +86,18 @@ final class PackRuleFindings {
                                 item.context(),
                                 item.circumstances()),
                         first -> ask(item, share, goods.brandParty()));
-                answer.stream()
-                        .filter(PackFinding::stops)
-                        .forEach(stop -> refusals.add(blocked(MovementRefusalReason.PACK_RULE, group, stop.code())
-                                .withArguments(stop.text())));
-                answer.stream()
-                        .filter(finding -> !finding.stops())
-                        .forEach(finding -> remarks.add(new MovementRuleResult.Remark(finding, items(group))));
+                answer.forEach(finding -> add(share, group, item, finding));
             }
+        }
+    }
+
+    private void add(SelectionBrandShare share, SimilarItemGroup group, PackItemView item, PackFinding finding) {
+        boolean notChecked = finding.code().equals(PackCaller.NOT_CHECKED);
+        if (finding.stops() || (notChecked && onwardMovementCheck.takesOnward(movement, share, items(group)))) {
+            refusals.add(blocked(MovementRefusalReason.PACK_RULE, group, finding.code())
+                    .withArguments(finding.text()));
+        } else if (!item.enabled().onlyStops()) {
+            remarks.add(new MovementRuleResult.Remark(finding, items(group)));
         }
     }
 
@@ -188,7 +198,9 @@ final class PackRuleFindings {
         }
         OrganisationId brand = share.party().tenant();
         // only plain steps have a form for the brand's own fields
-        boolean hasForm = !item.pack().isOwn() || movement.procedure() == Movement.Procedure.PLAIN;
+        boolean hasForm = item.pack().isOwn()
+                ? movement.procedure() == Movement.Procedure.PLAIN
+                : !item.enabled().onlyStops();
         PackFieldSet fields = item.enabled().inputs().stepFields(hasForm ? step(brand) : "");
         Map<String, String> typed = typed(fields, brand);
         Map<String, BilingualText> faults = fields.faults(typed);

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.movement.rule;
 
 import com.jitrace.app.extension.BrandOwnRulePack;
+import com.jitrace.app.extension.EnabledPack;
 import com.jitrace.app.goods.context.PackContextHistoryEditor;
 import com.jitrace.app.goods.context.PackContextPurpose;
 import com.jitrace.app.goods.context.PackItemContextFactory;
@@ -68,8 +69,16 @@ class PlannedGoodsReader {
     /** Items of one batch, and the lot that this step or an earlier one of its list gives them, or "". */
     private record BatchAndLot(String ref, String lot) {}
 
-    /** @param own the brand's own rules, if they are asked too */
-    Found of(OrganisationId self, Movement movement, SelectionBrandShare share, Optional<BrandOwnRulePack> own) {
+    /**
+     * @param own the brand's own rules, if they are asked too
+     * @param retaining the packs that are asked about the items with their steps in any case
+     */
+    Found of(
+            OrganisationId self,
+            Movement movement,
+            SelectionBrandShare share,
+            Optional<BrandOwnRulePack> own,
+            List<EnabledPack> retaining) {
         OrganisationId brand = share.party().tenant();
         String brandParty = organisationDirectory.brandParty(brand);
         MovementDetailsInput input = movement.input();
@@ -104,7 +113,9 @@ class PlannedGoodsReader {
                     key.lot());
             List<ItemStateRun.Span> spans =
                     ItemStateRun.Span.of(ItemListJoiner.joined(some.stream()).getFirst());
-            databases.readOnly(brand, () -> packItemContextFactory.of(query.withOwn(own), key.ref(), spans)).stream()
+            databases
+                    .readOnly(brand, () -> packItemContextFactory.of(query.withOwn(own), key.ref(), spans, retaining))
+                    .stream()
                     .flatMap(group -> asked(group, notFinal, checkpoint(movement), markets))
                     .forEach(group -> groups.addAll(planned.of(group)));
         });

@@ -55,7 +55,8 @@ public class IndustryPacksPage {
         BrandPacks own = packSettingsService.own();
         return Stream.concat(
                         own.missing().stream()
-                                .map(choice -> new PackRow(choice.pack(), name(choice.pack()), true, false, List.of())),
+                                .map(choice -> new PackRow(
+                                        choice.pack(), name(choice.pack()), choice.enabled(), false, List.of())),
                         own.installed().stream()
                                 .map(pack -> new PackRow(
                                         pack.id(),
@@ -118,6 +119,16 @@ public class IndustryPacksPage {
                 "packs",
                 "packs.switched-off",
                 packSettingsService.choose(packSettingsService.choice(pack).switched(false)));
+    }
+
+    public boolean retainsGoods(String pack) {
+        return packSettingsService.retainsGoods(pack);
+    }
+
+    public @Nullable String releaseGoods(String pack) {
+        return packSettingsService.askToReleaseGoods(pack).isPresent()
+                ? consolePageContext.go("packs", "packs.release-asked")
+                : consolePageContext.refuse(consolePageContext.say("packs.release-needs-off"));
     }
 
     public @Nullable String save() {

@@ -16,6 +16,7 @@ import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.ResponseLanguage;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.work.JobResponse;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -60,8 +61,14 @@ public class IndustryPacksResource {
             @Schema(description = "All settings, by pack.setting")
             Optional<Map<String, String>> settings,
 
-            @Schema(description = "Refuse steps that the pack fails to check")
+            @Schema(
+                    description =
+                            "Refuse every step that the pack fails to check, and not only sales, shipments and building in")
             Optional<Boolean> stopOnFailure) {}
+
+    public record PackGoodsReleaseAnswer(
+            @Schema(description = "The request that another administrator decides")
+            String approval) {}
 
     public record PackReportRequest(
             @Schema(description = "pack.report") String report,
@@ -136,6 +143,25 @@ public class IndustryPacksResource {
                 request.enabled(),
                 request.settings().orElse(known.settings()),
                 request.stopOnFailure().orElse(known.stopOnFailure()))));
+    }
+
+    @POST
+    @Path("{id}/releases")
+    @Allowed(Role.BRAND_ADMIN)
+    @Operation(
+            operationId = "requestPackGoodsRelease",
+            summary = "Ask to free goods from the stops of a pack that is off")
+    @APIResponseSchema(value = PackGoodsReleaseAnswer.class, responseCode = "202")
+    public Response release(@PathParam("id") String id) {
+        return packSettingsService
+                .askToReleaseGoods(id)
+                .map(approval -> Response.accepted(new PackGoodsReleaseAnswer(approval))
+                        .location(URI.create("/api/v1/approvals/" + approval))
+                        .build())
+                .orElseGet(() -> RestResponses.refused(
+                        "NOT_ASKED",
+                        "Nothing was asked",
+                        List.of(RestResponses.Fault.of("", "packs.release-needs-off"))));
     }
 
     @POST

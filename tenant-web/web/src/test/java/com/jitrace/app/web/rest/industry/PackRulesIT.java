@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.extension.IndustryPackRunner;
 import com.jitrace.app.goods.context.ProductLabelTextReader;
 import com.jitrace.app.insight.industry.PackFindingCollectionTask;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -226,24 +228,119 @@ class PackRulesIT {
     }
 
     @Test
-    void aPackThatThrowsCostsOnlyItsOwnPart() {
+    void aPackThatThrowsStopsSalesAndShipmentsButNothingElse() {
         ADMIN.record("products", product(Body.of("bike.frame", "broken")));
         assertThat(Reply.rows(ADMIN.record("releases", bikes.all().in("DE-HH")), "findings"))
                 .map(one -> one.getString("code"))
                 .containsExactly("packs.not-checked");
-        assertThat(page(0, "en")).contains("data-state=\"OPEN\"", "not available at the moment");
+        assertThat(page(0, "en")).contains("data-state=\"OPEN\"", "verdict amber", "not available at the moment");
         assertThat(APPLICATION.the(IndustryPackRunner.class).faults())
                 .map(fault -> fault.pack() + " " + fault.method())
                 .contains("bike checkStep", "bike verdictReasons", "bike consumerSections");
 
-        ADMIN.post("packs/bike", ON.and("stopOnFailure", true)).expect(200);
         assertThat(ADMIN.post("sales", bikes.all().in("DE-HH")).faults()).containsExactly("packs.not-checked");
+        assertThat(ADMIN.post("shipments", bikes.all().and("to", BRAND.partner().party))
+                        .faults())
+                .containsExactly("packs.not-checked");
+        ADMIN.record("packings", bikes.items(0, 1));
+
+        ADMIN.post("packs/bike", ON.and("stopOnFailure", true)).expect(200);
+        assertThat(ADMIN.post("packings", bikes.items(2, 3)).faults()).containsExactly("packs.not-checked");
     }
 
     @Test
-    void aPackThatIsOffDoesNothingAndItsValuesStay() {
+    void aStopStaysWhenTheProductsFieldsAreCleared() {
         release();
-        ADMIN.record("steps", inspection(bikes.all(), "no"));
+        ADMIN.record("steps", inspection(bikes.items(0, 0), "no"));
+
+        BRAND.user.record("products", product(Body.EMPTY));
+
+        assertThat(ADMIN.post("sales", bikes.items(0, 1).in("DE-HH")).faultsWithSubjects())
+                .containsExactly(bikes.ref() + "/0 bike.failed");
+        assertThat(bikes.verdict(0).getString("assessment")).isEqualTo("WARNING");
+        ADMIN.record("sales", bikes.items(1, 1).in("DE-HH"));
+    }
+
+    @Test
+    void aStopStaysWhenItsPackIsSwitchedOffUntilTwoPeopleReleaseTheGoods() {
+        release();
+        ADMIN.record("steps", inspection(bikes.items(0, 0), "no"));
+        assertThat(ADMIN.post("packs/bike/releases", Body.EMPTY).faults()).containsExactly("packs.release-needs-off");
+
+        ADMIN.post("packs/bike", Body.of("enabled", false)).expect(200);
+        assertThat(ADMIN.post("sales", bikes.all().in("DE-HH")).faultsWithSubjects())
+                .containsExactly(bikes.ref() + "/0 bike.failed");
+        assertThat(bikes.verdict(0).getString("assessment")).isEqualTo("WARNING");
+        assertThat(page(0, "en")).doesNotContain("pack-section");
+
+        releaseGoods(BRAND, "bike");
+        assertThat(bikes.verdict(0).getString("assessment")).isEqualTo("CLEAR");
+        ADMIN.record("sales", bikes.all().in("DE-HH"));
+    }
+
+    @Test
+    void goodsOfAPackThatIsNoLongerInstalledWaitForItOrForTwoPeople() {
+        TestBrand brand = TestBrand.fresh("Unplugged");
+        Batch cycles = brand.issued(brand.product("Cycle"), 2);
+        Batch bells = brand.released(brand.product("Bell"), 1);
+        brand.admin.post("packs/bike", ON).expect(200);
+        brand.admin.record(
+                "products",
+                Body.of("gtin", cycles.gtin()).and("name", "Cycle").and("attributes", Body.of("bike.frame", "steel")));
+        brand.admin.record("releases", cycles.all());
+        brand.admin.record("steps", inspection(cycles.items(0, 0), "no"));
+        brand.partner().holds(cycles.items(1, 1));
+        renamePack(brand);
+
+        assertThat(brand.admin.post("sales", cycles.items(0, 0).in("DE-HH")).faults())
+                .containsExactly("capture.pack-missing");
+        assertThat(brand.partner()
+                        .distributor
+                        .post("sales", cycles.items(1, 1).in("DE-HH"))
+                        .faults())
+                .containsExactly("capture.pack-missing");
+        assertThat(cycles.verdict(0).getString("assessment")).isEqualTo("WARNING");
+        brand.partner().delivers(cycles.items(1, 1));
+        brand.admin.record("receipts", cycles.items(1, 1));
+        brand.admin.record("sales", bells.all().in("DE-HH"));
+
+        brand.admin.post("packs/gone", Body.of("enabled", false)).expect(200);
+        brand.admin.record("sales", cycles.items(1, 1).in("DE-HH"));
+        assertThat(brand.admin.post("sales", cycles.items(0, 0).in("DE-HH")).faults())
+                .containsExactly("capture.pack-missing");
+
+        releaseGoods(brand, "gone");
+        brand.admin.record("sales", cycles.items(0, 0).in("DE-HH"));
+    }
+
+    private static void releaseGoods(TestBrand brand, String pack) {
+        String approval = brand.admin
+                .send("POST", "packs/" + pack + "/releases")
+                .expect(202)
+                .object()
+                .getString("approval");
+        assertThat(TestBrand.decide(brand.admin, approval).status())
+                .as("by the one who asked")
+                .isNotEqualTo(200);
+        TestBrand.decide(brand.secondAdmin, approval).expect(200);
+    }
+
+    /** A running application cannot lose a pack, so the brand's data get the id of one that is not installed. */
+    private static void renamePack(TestBrand brand) {
+        APPLICATION.the(Databases.class).of(brand.organisation.id(), session -> {
+            Sql.of("UPDATE pack_choice SET pack = 'gone' WHERE pack = 'bike'").execute(session);
+            Sql.of("UPDATE opening SET content = REPLACE(content, 'bike.', 'gone.')")
+                    .execute(session);
+            Sql.of("UPDATE product SET sheet = REPLACE(sheet, 'bike.', 'gone.')")
+                    .execute(session);
+            return true;
+        });
+    }
+
+    @Test
+    void aPackThatIsOffOffersNothingAndItsValuesStay() {
+        release();
+        ADMIN.record("steps", inspection(bikes.all(), "yes"));
         assertThat(SHOP.get("steps").text()).contains("bike.inspect");
         assertThat(TestBrand.shared().admin.get("steps").text()).doesNotContain("bike");
         BRAND.user.post("packs/bike", Body.of("enabled", false)).expect(403);

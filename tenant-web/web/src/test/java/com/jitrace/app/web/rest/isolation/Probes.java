@@ -153,6 +153,7 @@ final class Probes {
             Map.entry("/api/v1/waste-files", "files name only own things: see ImportsIT"),
             Map.entry("/api/v1/lots/imports", "lots are found in the brand's own database: see LotsIT"),
             Map.entry("/api/v1/packs/{id}", "names a pack, which is no organisation's: see PackRulesIT"),
+            Map.entry("/api/v1/packs/{id}/releases", "names a pack, which is no organisation's: see PackRulesIT"),
             Map.entry("/api/v1/packs/reports", "names a pack's report and days"),
             Map.entry("/api/v1/fields", "fields are found in the brand's own database: see PackRulesIT"),
             Map.entry("/api/v1/thresholds/dry-runs", "names nothing"),
