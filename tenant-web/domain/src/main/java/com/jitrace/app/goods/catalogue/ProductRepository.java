@@ -42,7 +42,7 @@ public class ProductRepository {
         return Sql.of("SELECT id, name, unit FROM product");
     }
 
-    Optional<Product> findByGtin(Gtin gtin) {
+    public Optional<Product> findByGtin(Gtin gtin) {
         return session.createQuery("from Product p where p.gtin = :gtin", Product.class)
                 .setParameter("gtin", gtin.value())
                 .uniqueResultOptional();

@@ -12,6 +12,8 @@ public enum StandardHoldReasons {
     RECALLED,
     HELD,
     SUPPLY_VOIDED,
+    REPORTED_RECALLED,
+    REPORTED_STOLEN,
     STOP_USING,
     ASK_SUPPLIER;
 

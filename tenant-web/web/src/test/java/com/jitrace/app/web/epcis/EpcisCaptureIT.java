@@ -31,11 +31,13 @@ import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.merkle.MerkleLogTree;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -256,8 +258,33 @@ class EpcisCaptureIT {
                 step("destroying", epc(lids, 0)),
                 step("holding", first).add("disposition", "recalled"));
         assertThat(job.getInt("moved")).isEqualTo(4);
-        assertThat(faults(job, "warnings")).containsExactly("5 epcis.only-noted");
+        assertThat(faults(job, "warnings")).containsExactly("5 epcis.held");
         assertThat(lids.acts(0)).endsWith("destroy");
+    }
+
+    @Test
+    void aBrandsOwnReportOfARecallOrTheftHoldsTheGoodsAndAPartnersDoesNot() {
+        Batch jars = BRAND.released(BRAND.product("Jar"), 4);
+        BRAND.admin.record("lots/assignments", jars.items(2, 2).and("lot", "J-2"));
+        JsonObjectBuilder ofLot = step("holding")
+                .add("disposition", "recalled")
+                .add(
+                        "quantityList",
+                        Json.createArrayBuilder()
+                                .add(Json.createObjectBuilder()
+                                        .add("epcClass", "https://id.gs1.org/01/" + jars.gtin() + "/10/J-2")));
+
+        MAKER.captured(
+                step("holding", epc(jars, 0)).add("disposition", "recalled"),
+                step("inspecting", epc(jars, 1)).add("disposition", "stolen"),
+                ofLot);
+        assertThat(faults(SELLER.captured(step("holding", epc(jars, 3)).add("disposition", "stolen")), "warnings"))
+                .doesNotContain("1 epcis.held");
+
+        assertThat(IntStream.range(0, 4).mapToObj(item -> jars.verdict(item).getString("assessment")))
+                .containsExactly("WARNING", "WARNING", "WARNING", "CLEAR");
+        assertThat(BRAND.admin.post("sales", jars.items(1, 1).in("DE-HH")).faults())
+                .containsExactly("capture.on-hold");
     }
 
     @Test

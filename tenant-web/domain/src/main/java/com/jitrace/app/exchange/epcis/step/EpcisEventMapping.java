@@ -43,6 +43,15 @@ record EpcisEventMapping(int place, EpcisEvent event, EpcisMappingContext contex
         }
     }
 
+    /** For an event that reports a recall or theft. */
+    void mapReport(boolean held) {
+        if (held) {
+            warn("epcis.held", "Its goods are put on hold. Recall them, or mark them as stolen, in the console.");
+        } else {
+            map();
+        }
+    }
+
     /** @param undone for a correction, what {@link EpcisEventStep#other} says of it */
     void mapAs(AuthorisableAct kind, String undone) {
         try {

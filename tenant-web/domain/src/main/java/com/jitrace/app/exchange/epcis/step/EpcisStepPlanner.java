@@ -11,6 +11,7 @@ import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the steps of a document's events for the signed-in user. It moves nothing, but adopts the serials that they commission. */
+/** Finds the steps of a document's events for the signed-in user. It moves nothing, but adopts the serials that they commission, and holds the goods that they report as recalled or stolen. */
 @ApplicationScoped
 public class EpcisStepPlanner {
     /** A corrective event that comes without its declaration is compared with so many, of so long ago. */
@@ -36,6 +37,7 @@ public class EpcisStepPlanner {
     private final EpcisWaypointRecorder epcisWaypointRecorder;
     private final CapturedEntryRepository capturedEntryRepository;
     private final EpcisEventRepository epcisEventRepository;
+    private final EpcisStopRecorder epcisStopRecorder;
 
     @Inject
     EpcisStepPlanner(
@@ -45,7 +47,9 @@ public class EpcisStepPlanner {
             EpcisSerialAdopter epcisSerialAdopter,
             EpcisWaypointRecorder epcisWaypointRecorder,
             CapturedEntryRepository capturedEntryRepository,
-            EpcisEventRepository epcisEventRepository) {
+            EpcisEventRepository epcisEventRepository,
+            EpcisStopRecorder epcisStopRecorder) {
+        this.epcisStopRecorder = epcisStopRecorder;
         this.epcisWaypointRecorder = epcisWaypointRecorder;
         this.unitOfWork = unitOfWork;
         this.epcisCaptureLookupFactory = epcisCaptureLookupFactory;
@@ -93,6 +97,7 @@ public class EpcisStepPlanner {
                 plan.warnings().add(NoMovementReason.DECLARED_WRONG.of(place));
             }
         });
+        List<EpcisEventMapping> reports = new ArrayList<>();
         for (int place : outline.placesByTime()) {
             ValidatedEpcisEvent event = Objects.requireNonNull(events.get(place));
             EpcisEventMapping mapping = new EpcisEventMapping(
@@ -100,13 +105,17 @@ public class EpcisStepPlanner {
                     event.event(),
                     context,
                     Optional.ofNullable(backlog.rests().get(event.key())));
-            if (!lots.map(mapping)) {
+            if (EpcisStopRecorder.isReport(mapping.event())) {
+                reports.add(mapping);
+            } else if (!lots.map(mapping)) {
                 mapping.map();
             }
         }
         if (allOrNothing) {
             checkAll(plan);
         }
+        boolean refused = allOrNothing && plan.holds().stream().anyMatch(EpcisHoldReason::refuses);
+        reports.forEach(report -> report.mapReport(!refused && epcisStopRecorder.hold(report)));
         return plan;
     }
 
