@@ -8,6 +8,7 @@ import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.Reply;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestPartner;
+import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import java.util.List;
@@ -51,7 +52,7 @@ class AssembliesIT {
         assertThat(refusals(whole(0, 0, 3))).containsExactly("assembly.missing");
         assertThat(refusals(whole(0, 0, 5))).containsExactly("assembly.surplus");
         assertThat(refusals(whole(0, 36, 4))).contains("assembly.not-commissioned");
-        Reply compared = MAKER.post("assemblies/comparisons", whole(0, 0, 4));
+        Reply compared = compare(whole(0, 0, 4));
         assertThat(compared.object().getBoolean("complete")).isTrue();
         assertThat(compared.rows("troubles")).isEmpty();
     }
@@ -106,8 +107,7 @@ class AssembliesIT {
                 .extracting(node -> node.getString("items").replace(wheels.ref() + "/", "")
                         + (node.getBoolean("together") ? " in" : " out"))
                 .containsExactly("4 in", "5 out", "6-7 in", "24 in");
-        assertThat(MAKER.post("assemblies/comparisons", onlyWheels(3, 5, 1)).rows("troubles"))
-                .isEmpty();
+        assertThat(compare(onlyWheels(3, 5, 1)).rows("troubles")).isEmpty();
     }
 
     @Test
@@ -143,8 +143,7 @@ class AssembliesIT {
         saveBill();
         MAKER.post("holds", wheels.items(32, 33).and("reason", "cracks")).expect(200);
         assertThat(refusals(onlyWheels(3, 31, 4))).containsExactly("assembly.on-hold");
-        assertThat(MAKER.post("assemblies/comparisons", onlyWheels(3, 34, 4)).rows("troubles"))
-                .isEmpty();
+        assertThat(compare(onlyWheels(3, 34, 4)).rows("troubles")).isEmpty();
     }
 
     @Test
@@ -221,6 +220,13 @@ class AssembliesIT {
                 .and("quantity", quantity)
                 .and("product", screw)
                 .and("label", screwLot);
+    }
+
+    /** A comparison takes no place. */
+    private static Reply compare(Body bench) {
+        Body withoutPlace =
+                new Body(Json.createObjectBuilder(bench.json()).remove("region").build());
+        return MAKER.post("assemblies/comparisons", withoutPlace).expect(200);
     }
 
     private static List<String> refusals(Body bench) {
