@@ -21,6 +21,8 @@ public enum AlertKind {
     LOST_GOODS_CHECKED(false),
     /** Somebody has received, shipped or sold such goods. */
     LOST_GOODS_RECORDED(true),
+    /** Goods were sold while they were on hold, and the sale was reported afterwards. */
+    HELD_GOODS_SOLD(true),
     UNRELEASED_GOODS_CHECKED(false),
     CANCELLED_GOODS_CHECKED(false),
     /** Goods are checked that are with a partner whose authorisations have ended. */
@@ -79,6 +81,7 @@ public enum AlertKind {
                     TEST_PURCHASE -> "a.items * " + ITEMS_PER_CHECK;
             case ENDED_PARTNER,
                     LOST_GOODS_RECORDED,
+                    HELD_GOODS_SOLD,
                     REFUSED_ATTEMPT,
                     FOREIGN_RETURN,
                     NOT_ARRIVED,

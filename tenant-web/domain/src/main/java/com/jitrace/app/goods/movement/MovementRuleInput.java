@@ -20,6 +20,7 @@ record MovementRuleInput(
         MovementAction action,
         Optional<PlaceInput> where,
         Optional<LocalDate> day,
+        boolean alreadyHappened,
         Map<String, String> values,
         Set<String> products) {
 
@@ -41,6 +42,7 @@ record MovementRuleInput(
                 withCity ? where : where.map(place -> new PlaceInput(place.region(), "")),
                 where.filter(place -> one.step.act() == AuthorisableAct.SELL)
                         .map(place -> one.earlierDay.orElse(TimeZones.day(one.at, place.region()))),
+                one.alreadyHappened,
                 forPacks ? one.step.values() : Map.of(),
                 // equal values can pass for one product and fail for another
                 forPacks
@@ -65,10 +67,12 @@ record MovementRuleInput(
                 action instanceof MovementAction.Release stated ? stated : MovementAction.Release.of("", LotDates.NONE);
         MovementDetailsInput input = new MovementDetailsInput(
                 action instanceof MovementAction.PackStep step ? step.name() : "",
+                action instanceof MovementAction.PackStep step && step.failed(),
                 release.lot().orElse(""),
                 release.days(),
                 values,
                 scanned(steps),
+                alreadyHappened,
                 earlier);
         return IndependentStepGroup.grouped(shares, this::addressee).entrySet().stream()
                 .map(to -> new Movement(

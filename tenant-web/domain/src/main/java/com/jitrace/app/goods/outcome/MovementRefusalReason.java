@@ -45,10 +45,17 @@ public enum MovementRefusalReason {
     RECALLED,
     /** They are recalled, and are to be shipped to somebody from whom they did not come. */
     ONLY_BACK,
+    /** Their brand holds them back. */
+    ON_HOLD,
+    /** Their brand has marked them as lost or stolen. */
+    LOST,
     /** Their lot has expired. */
     EXPIRED,
     /** They are to get another lot, and their present one is recalled. */
     LOT_RECALLED,
+
+    /** They are to be released with a lot, and {@link MovementObstacle#other} is the one on their labels. */
+    OTHER_PRINTED_LOT,
     /** They were returned after the time of the sale that is to be recorded. */
     RETURNED_LATER,
     /** Their receiver reported them as damaged. */
@@ -61,6 +68,8 @@ public enum MovementRefusalReason {
     BLOCKED_PARTS,
     /** A rule of an industry pack stops the step; {@link MovementObstacle#other} is the code of its finding. */
     PACK_RULE,
+    /** The pack {@link MovementObstacle#other} would have to check the step, and is not installed. */
+    PACK_MISSING,
     /** Only some items of a unit are named. */
     TORN;
 

@@ -153,6 +153,7 @@ final class Probes {
             Map.entry("/api/v1/waste-files", "files name only own things: see ImportsIT"),
             Map.entry("/api/v1/lots/imports", "lots are found in the brand's own database: see LotsIT"),
             Map.entry("/api/v1/packs/{id}", "names a pack, which is no organisation's: see PackRulesIT"),
+            Map.entry("/api/v1/packs/{id}/releases", "names a pack, which is no organisation's: see PackRulesIT"),
             Map.entry("/api/v1/packs/reports", "names a pack's report and days"),
             Map.entry("/api/v1/fields", "fields are found in the brand's own database: see PackRulesIT"),
             Map.entry("/api/v1/thresholds/dry-runs", "names nothing"),
@@ -204,7 +205,7 @@ final class Probes {
             Map.entry("/api/v1/part-returns/{id}/receipts", "returns of parts: see PurchasingIT"),
             Map.entry("/api/v1/claims/{id}/readings", "claims: see PurchasingIT"),
             Map.entry("/api/v1/claims/{id}/answers", "claims: see PurchasingIT"),
-            Map.entry("/api/v1/holds", "names goods without looking at them"),
+            Map.entry("/api/v1/holds", "goods of another brand: see StoppedGoodsIT"),
             Map.entry("/api/v1/readmodel/rebuild", "names nothing"));
 
     static final List<Probe> ALL = List.of(
