@@ -13,12 +13,12 @@ public record Body(JsonObject json) {
         return EMPTY.and(field, value);
     }
 
-    /** Goods by their codes or labels. */
     /** Names items of the batch that the request's path names. */
     public static Body range(int first, int last) {
         return of("first", first).and("last", last);
     }
 
+    /** Goods by their codes or labels. */
     public static Body codes(String... codes) {
         return of("codes", List.of(codes));
     }
