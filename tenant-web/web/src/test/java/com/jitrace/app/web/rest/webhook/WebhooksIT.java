@@ -166,7 +166,7 @@ class WebhooksIT {
     void onlyItsOwnAdministratorsReachIt() {
         ApiClient stranger = BRAND.partner().distributor;
         for (String step : List.of("", "/enablings", "/disablings", "/secrets", "/tests", "/replays")) {
-            stranger.post(path + step, form).expect(404);
+            stranger.post(path + step, step.isEmpty() ? form : Body.EMPTY).expect(404);
         }
         stranger.get(path).expect(404);
         stranger.get(path + "/deliveries").expect(404);
