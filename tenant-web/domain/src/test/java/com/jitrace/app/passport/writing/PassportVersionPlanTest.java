@@ -49,7 +49,6 @@ class PassportVersionPlanTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                Optional.empty(),
                 List.of());
         return new DeclaredPassport(
                 pack,

@@ -8,6 +8,7 @@ import com.jitrace.app.supply.registration.PartRecordCheck.Cell;
 import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationText;
+import com.jitrace.app.table.FieldFault;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,7 @@ class PartRecordCheckTest {
         assertThat(new PartRecordCheck(power, SomeParts.PRODUCT, 1)
                         .check("ABCDE/17", new PartRecordCheck.Typed("", "", Map.of("power", new Cell("5", "MW"))))
                         .faults())
-                .extracting(PartRecordFaultCode::of)
+                .extracting(PartRecordCheckTest::codeOf)
                 .containsExactly(PartRecordFaultCode.WRONG_UNIT);
     }
 
@@ -106,21 +107,21 @@ class PartRecordCheckTest {
         PartRecordCheck.Result unknown = check("", "", Map.of("colour", new Cell("red", "")));
         assertThat(unknown.record()).isEmpty();
         assertThat(unknown.faults())
-                .extracting(PartRecordFaultCode::of)
+                .extracting(PartRecordCheckTest::codeOf)
                 .contains(PartRecordFaultCode.UNKNOWN_CHARACTERISTIC);
     }
 
     @Test
     void aValueThatCannotBeReadIsNotCalledMissingToo() {
         assertThat(check("", "", cells("500,125")).faults())
-                .extracting(PartRecordFaultCode::of)
+                .extracting(PartRecordCheckTest::codeOf)
                 .containsExactly(PartRecordFaultCode.NUMBER_AMBIGUOUS);
     }
 
     @Test
     void aBlankCellIsAValueThatIsNotGiven() {
         assertThat(check("", "", cells(" ")).faults())
-                .extracting(PartRecordFaultCode::of)
+                .extracting(PartRecordCheckTest::codeOf)
                 .containsExactly(PartRecordFaultCode.MISSING);
     }
 
@@ -163,7 +164,11 @@ class PartRecordCheckTest {
 
         assertThat(result.record().orElseThrow().measured().value("moisture").map(MeasuredValues.Value::text))
                 .isEqualTo(Optional.ofNullable(recorded));
-        assertThat(result.faults().stream().map(PartRecordFaultCode::of).findFirst())
+        assertThat(result.faults().stream().map(PartRecordCheckTest::codeOf).findFirst())
                 .isEqualTo(Optional.ofNullable(fault));
+    }
+
+    private static PartRecordFaultCode codeOf(FieldFault fault) {
+        return PartRecordFaultCode.valueOf(fault.code());
     }
 }

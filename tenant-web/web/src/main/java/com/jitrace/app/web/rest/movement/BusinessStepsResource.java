@@ -7,6 +7,7 @@ import com.jitrace.app.goods.recording.LastUserPlaceService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.IndustryPackFieldResponse;
 import com.jitrace.app.web.rest.RequestValidation;
@@ -54,6 +55,9 @@ public class BusinessStepsResource {
     }
 
     @Inject
+    private SiteService siteService;
+
+    @Inject
     private PackStepService packStepService;
 
     @Inject
@@ -92,7 +96,9 @@ public class BusinessStepsResource {
                                 request.selection(),
                                 request.step(),
                                 request.where().or(lastUserPlaceService::ofOwnSite),
-                                request.at().map(time -> RequestValidation.time(time, "at", clock.millis()))),
+                                request.at()
+                                        .map(time -> RequestValidation.time(
+                                                time, "at", siteService.zone(), clock.millis()))),
                         request.packValues()),
                 request.codes(),
                 language);
