@@ -29,7 +29,7 @@ public final class Languages {
             (verdict|why|note|mark|sale|checks|act|ask|page|origin|journey|locate|compare|place|proof|check|inside|start|report|paper|m|own|owning
             |certificate|owner-message|letter\\.owner|passport|voucher|e-label|recall\\.subject|file\\.kind|passports\\.(granularity|audience)
             |error\\.(400|404|413|503|other|OTHER_BRAND))\\..*
-            |answer\\.reference|fact\\.(product|brand|gtin|code)|work\\.(title|text|busy|no-script|wait)|error\\.(home|reference)
+            |answer\\.reference|fact\\.(product|brand|gtin|code)|work\\.(title|text|busy|no-script|wait|unconfirmed)|error\\.(home|reference)
             |legal\\.(terms|privacy|imprint|contact|validators)|packs\\.(own|labelled|reasons-missing|passport|electronic-label)
             |labels\\.(call|certificate|hidden)|trust\\.(title|alone)|(apply|help)\\.title
             |recall\\.remedy|goods\\.city|receiving\\.keyboard|product\\.field\\.description""", Pattern.COMMENTS);

@@ -79,6 +79,7 @@ class AuditorTest {
                         "cityFlows",
                         "periods",
                         "hidesTerritories",
+                        "retainsGoods",
                         "partners",
                         "leaders",
                         "days",
