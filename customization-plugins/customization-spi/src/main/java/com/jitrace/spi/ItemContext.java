@@ -77,8 +77,8 @@ public record ItemContext(
         return steps.stream().filter(step -> step.name().equals(name)).toList();
     }
 
-    /** The newest step with this name. */
+    /** The step with this name that was made last, whenever it was recorded. */
     public Optional<ProcessStep> last(String name) {
-        return steps(name).stream().reduce((earlier, later) -> later);
+        return new StepHistory<>(steps, ProcessStep::name, ProcessStep::at).last(name, List.of());
     }
 }

@@ -1,4 +1,4 @@
-package com.jitrace.spi.packfile;
+package com.jitrace.spi;
 
 import java.time.Instant;
 import java.util.List;

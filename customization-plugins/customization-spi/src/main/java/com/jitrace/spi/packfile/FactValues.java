@@ -4,6 +4,7 @@ import com.jitrace.spi.Act;
 import com.jitrace.spi.Circumstances;
 import com.jitrace.spi.ItemContext;
 import com.jitrace.spi.ProcessStep;
+import com.jitrace.spi.StepHistory;
 import com.jitrace.spi.Values;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
