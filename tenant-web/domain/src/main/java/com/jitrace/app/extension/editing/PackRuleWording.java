@@ -14,16 +14,21 @@ import com.jitrace.spi.packfile.PackFile;
 import com.jitrace.spi.packfile.RuleDefinition;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Puts the facts, rows and rules of a pack file into the words of one language. */
 public final class PackRuleWording {
     private final PackFile file;
     private final Facts facts;
+    private final Map<String, String> products;
     private final Texts texts;
     private final Locale language;
 
-    public PackRuleWording(PackFile file, Texts texts) {
+    /** @param products names by GTIN of 14 digits */
+    public PackRuleWording(PackFile file, Map<String, String> products, Texts texts) {
+        this.products = products;
         this.file = file;
         this.facts = file.facts();
         this.texts = texts;
@@ -146,6 +151,12 @@ public final class PackRuleWording {
                 : limit(operand);
     }
 
+    /** The values that a form offers for a fact. */
+    public List<String> choices(Fact fact) {
+        return (fact.type() == FactType.GTIN ? products.keySet() : fact.choices())
+                .stream().map(value -> value(fact, value)).toList();
+    }
+
     public String value(Fact fact, String value) {
         return switch (fact.type()) {
             case YES_NO -> texts.say("own-rules.value." + value);
@@ -155,7 +166,11 @@ public final class PackRuleWording {
                         .orElseGet(() -> texts.say("own-rules.value." + value));
             case COUNTRY -> Regions.countryName(value, texts.language());
             case REGION -> Regions.shortName(value, texts.language());
-            case TEXT, NUMBER, DAY, GTIN, PRESENCE -> value;
+            case GTIN ->
+                Optional.ofNullable(products.get(RuleProductResolver.padded(value)))
+                        .map(name -> name + " (" + value + ")")
+                        .orElse(value);
+            case TEXT, NUMBER, DAY, PRESENCE -> value;
         };
     }
 }

@@ -11,18 +11,27 @@ import com.jitrace.spi.packfile.Fact;
 import com.jitrace.spi.packfile.FactType;
 import com.jitrace.spi.packfile.FieldDefinition;
 import com.jitrace.spi.packfile.Operand;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads what a person types into a row or as a limit. What it cannot read stays as it is, and the check of the file names it. */
 public record RuleOperandReader(PackRuleWording wording) {
-    private static final Pattern SEPARATOR = Pattern.compile("\\s*[,;，；、]\\s*");
+    static final Pattern SEPARATOR = Pattern.compile("\\s*[,;，；、]\\s*");
+
+    /** A product as a form offers it, with its GTIN after its name. */
+    private static final Pattern OFFERED_PRODUCT =
+            Pattern.compile("\\G.+? \\((" + RuleProductResolver.DIGITS + ")\\)(?:" + SEPARATOR + "|$)");
 
     /** The label of another fact that it can be compared with, one value, or several with commas between them. */
     public Operand read(Fact fact, String typed) {
         return other(fact.type(), typed).orElseGet(() -> {
+            if (RuleProductResolver.isAboutProduct(fact.name())) {
+                return products(fact, typed.strip());
+            }
             boolean whole = fact.type() == FactType.NUMBER
                     || fact.type() == FactType.DAY
                     || choice(fact, typed).isPresent();
@@ -32,6 +41,21 @@ public record RuleOperandReader(PackRuleWording wording) {
                     .distinct()
                     .toList());
         });
+    }
+
+    /** A name may contain commas, so the rest stays one text until the draft is saved and the names are looked up. */
+    private static Operand products(Fact fact, String typed) {
+        List<String> values = new ArrayList<>();
+        Matcher offered = OFFERED_PRODUCT.matcher(typed);
+        int end = 0;
+        while (fact.type() == FactType.GTIN && offered.find()) {
+            values.add(offered.group(1));
+            end = offered.end();
+        }
+        if (end < typed.length()) {
+            values.add(typed.substring(end));
+        }
+        return new Operand.Constants(values);
     }
 
     /** A number, or the label of a number of the product. */

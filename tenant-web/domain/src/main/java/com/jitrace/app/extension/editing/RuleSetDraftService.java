@@ -15,11 +15,13 @@ import com.jitrace.app.table.TextEncoding;
 import com.jitrace.spi.packfile.PackFile;
 import com.jitrace.spi.packfile.PackFileReader;
 import com.jitrace.spi.packfile.PackFileWriter;
+import com.jitrace.spi.packfile.RuleDefinition;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -32,10 +34,15 @@ public class RuleSetDraftService {
     private final UnitOfWork unitOfWork;
     private final RuleSetRepository ruleSets;
     private final InstalledPackRegistry installedPackRegistry;
+    private final RuleProductResolver ruleProductResolver;
 
     @Inject
     RuleSetDraftService(
-            UnitOfWork unitOfWork, RuleSetRepository ruleSets, InstalledPackRegistry installedPackRegistry) {
+            UnitOfWork unitOfWork,
+            RuleSetRepository ruleSets,
+            InstalledPackRegistry installedPackRegistry,
+            RuleProductResolver ruleProductResolver) {
+        this.ruleProductResolver = ruleProductResolver;
         this.unitOfWork = unitOfWork;
         this.ruleSets = ruleSets;
         this.installedPackRegistry = installedPackRegistry;
@@ -150,7 +157,15 @@ public class RuleSetDraftService {
 
     private SaveResult storeDraft(
             RuleSetDraft draft, PackFileEdits.Edited edited, PackFile published, boolean imported) {
-        PackFile file = PackFileEdits.keepingClosed(edited.file(), published);
+        PackFile file = ruleProductResolver.withGtins(PackFileEdits.keepingClosed(edited.file(), published));
+        List<RuleDefinition> stored = draft.getFile().orElse(published).rules();
+        Optional<String> unknownProduct = file.rules().stream()
+                .filter(rule -> !stored.contains(rule))
+                .flatMap(rule -> ruleProductResolver.unknownNames(rule).stream())
+                .findFirst();
+        if (unknownProduct.isPresent()) {
+            return SaveResult.NotStored.of("", "own-rules.unknown-product", unknownProduct.get());
+        }
         List<FieldFault> faults = PackFileFaultFinder.of(file, published, imported);
         if (!faults.isEmpty()) {
             return new SaveResult.NotStored(faults);

@@ -92,7 +92,7 @@ public class RuleSetPublicationService {
                 return SaveResult.NotStored.of("", "own-rules.try-first");
             } else {
                 String content = stored.getContent().orElseThrow();
-                String commitment = commitTo(number, content);
+                String commitment = commitmentFactory.createCommitment(note(number, content));
                 long note = outbox.add(
                         who.organisation(), party, "rules", who, List.of(new DocumentCommitmentStatement(commitment)));
                 PublishedRuleSet version = new PublishedRuleSet(number, content, who.accountId(), now);
@@ -106,12 +106,12 @@ public class RuleSetPublicationService {
     }
 
     /** docs/spec/documents.md defines what the note of a version commits to. */
-    private String commitTo(int version, String content) {
-        return commitmentFactory.createCommitment(CanonicalJson.EMPTY
+    static CanonicalJson note(int version, String content) {
+        return CanonicalJson.EMPTY
                 .with(
                         "packFile",
                         Hash.over(content.getBytes(StandardCharsets.UTF_8)).hex())
-                .with("version", version));
+                .with("version", version);
     }
 
     private static boolean needsNote(PackFile draft, PackFile inForce) {

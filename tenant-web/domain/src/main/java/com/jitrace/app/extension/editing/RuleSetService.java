@@ -12,6 +12,7 @@ import com.jitrace.spi.packfile.PackFile;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Reads the signed-in brand's versions and its draft. */
@@ -23,12 +24,14 @@ public class RuleSetService {
     /**
      * @param published the version in force, or a newer one that waits for the chain
      * @param versions the newest ones first
+     * @param products names by GTIN: of the products in the edited rules, and of those that a form offers
      */
     public record Overview(
             PackFile published,
             Optional<PackFile> draft,
             Optional<RuleDryRunResult> dryRun,
-            List<RuleSetVersion> versions) {
+            List<RuleSetVersion> versions,
+            Map<String, String> products) {
         /** What the forms change. */
         public PackFile edited() {
             return draft.orElse(published);
@@ -44,9 +47,15 @@ public class RuleSetService {
     private final UnitOfWork unitOfWork;
     private final RuleSetRepository ruleSets;
     private final RuleSetAnchorTask ruleSetAnchorTask;
+    private final RuleProductResolver ruleProductResolver;
 
     @Inject
-    RuleSetService(UnitOfWork unitOfWork, RuleSetRepository ruleSets, RuleSetAnchorTask ruleSetAnchorTask) {
+    RuleSetService(
+            UnitOfWork unitOfWork,
+            RuleSetRepository ruleSets,
+            RuleSetAnchorTask ruleSetAnchorTask,
+            RuleProductResolver ruleProductResolver) {
+        this.ruleProductResolver = ruleProductResolver;
         this.ruleSetAnchorTask = ruleSetAnchorTask;
         this.unitOfWork = unitOfWork;
         this.ruleSets = ruleSets;
@@ -57,11 +66,14 @@ public class RuleSetService {
         ruleSetAnchorTask.run(unitOfWork.user().organisation());
         return unitOfWork.inTransaction(() -> {
             RuleSetDraft draft = ruleSets.draft();
+            PackFile published =
+                    ruleSets.newest().map(PublishedRuleSet::getFile).orElse(PackFile.EMPTY);
             return new Overview(
-                    ruleSets.newest().map(PublishedRuleSet::getFile).orElse(PackFile.EMPTY),
+                    published,
                     draft.getFile(),
                     draft.getDryRun(),
-                    ruleSets.versions(VERSIONS_MAX));
+                    ruleSets.versions(VERSIONS_MAX),
+                    ruleProductResolver.names(draft.getFile().orElse(published)));
         });
     }
 

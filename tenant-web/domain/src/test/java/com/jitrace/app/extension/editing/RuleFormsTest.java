@@ -16,6 +16,7 @@ import com.jitrace.spi.packfile.PackFileFault;
 import com.jitrace.spi.packfile.PackFileReader;
 import com.jitrace.spi.packfile.RuleDefinition;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a person types into the forms for rules, and what is read back. */
 class RuleFormsTest {
+    private static final Map<String, String> PRODUCTS = Map.of("06901234567892", "Charger 48 V, 2 A");
     private static final PackFile FILE = PackFileReader.readTrusted("""
             {"format":1,
             "fields":[{"id":"test-bar","of":"product","type":"number","unit":"bar","label":{"en":"Test pressure","zh":"试验压力"}},
@@ -41,10 +43,11 @@ class RuleFormsTest {
             step.back       | 否                 | no
             lot.grade       | a, dry             | A, dry
             lot.grade       | b, c               | B, C
+            item.gtin       | A, b (6901234567892); C (12345670) | Charger 48 V, 2 A (6901234567892), 12345670
             item.expires    | 2027年3月1日        | 2027-03-01
             """)
     void aTypedValueIsReadAndShownAgain(String name, String typed, String shown) {
-        PackRuleWording wording = new PackRuleWording(FILE, Texts.in(Language.ENGLISH));
+        PackRuleWording wording = new PackRuleWording(FILE, PRODUCTS, Texts.in(Language.ENGLISH));
         Fact fact = wording.facts().find(name).orElseThrow();
 
         assertThat(wording.operand(fact, new RuleOperandReader(wording).read(fact, typed)))
@@ -55,7 +58,7 @@ class RuleFormsTest {
     void eachRowAndEachFaultHasWordsInBothLanguages() {
         for (Language language : Language.CONSOLE) {
             Texts texts = Texts.in(language);
-            PackRuleWording wording = new PackRuleWording(FILE, texts);
+            PackRuleWording wording = new PackRuleWording(FILE, PRODUCTS, texts);
             for (Fact fact : wording.facts().all()) {
                 Stream.of(Operator.values()).filter(fact.type()::allows).forEach(operator -> {
                     List<Condition> rows = Stream.concat(

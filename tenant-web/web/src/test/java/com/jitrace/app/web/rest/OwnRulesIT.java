@@ -26,6 +26,8 @@ import com.jitrace.chain.merkle.Hash;
 import com.jitrace.spi.ItemContext;
 import jakarta.json.JsonObject;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -84,8 +86,8 @@ class OwnRulesIT {
         assertThat(List.of(tried.getInt("steps"), tried.getInt("stock"))).containsExactly(1, 2);
         assertThat(tried.getString("sentence"))
                 .isEqualTo(
-                        "Shipment, Sale: if the product’s GTIN is " + pumps.gtin()
-                                + " and the goods are not going back, stop, unless the last “Pressure <b>test</b>” was passed.");
+                        "Shipment, Sale: if the product is Pump (" + pumps.gtin()
+                                + ") and the goods are not going back, stop, unless the last “Pressure <b>test</b>” was passed.");
 
         ADMIN.post("rules/versions", Body.EMPTY).expect(200);
         assertThat(newestVersion().getString("state")).isEqualTo("PENDING");
@@ -409,6 +411,48 @@ class OwnRulesIT {
                         .statements())
                 .min()
                 .orElseThrow();
+    }
+
+    @Test
+    void aRuleAboutAProductOutlastsItsName() {
+        Batch chargers = BRAND.released(BRAND.product("Charger 48 V, 2 A"), 1);
+        assertThat(ADMIN.post("rules/draft", untestedNamed("Charger 36 V")).faults())
+                .containsExactly("own-rules.unknown-product");
+
+        publish(BRAND, untestedNamed("charger 48 V, 2 A"));
+        ADMIN.record("products", Body.of("gtin", chargers.gtin()).and("name", "Quick charger"));
+
+        assertThat(ADMIN.post("sales", sale(chargers, 0)).expect(422).text()).contains("x.untested");
+    }
+
+    @Test
+    void aStoredRuleWithAFormerNameAppliesAgainAfterTheMigration() throws IOException {
+        Batch packs = BRAND.released(BRAND.product("Pack 48V"), 1);
+        ADMIN.record("products", Body.of("gtin", packs.gtin()).and("name", "Battery 48V"));
+        publish(BRAND, PARTS.formatted(UNTESTED));
+        int stored = newestVersion().getInt("version");
+        execute(Sql.of("UPDATE rule_set SET content = ? WHERE number = ?", untestedNamed("Pack 48V"), stored));
+
+        try (InputStream migration = Objects.requireNonNull(
+                getClass().getResourceAsStream("/db/organisation/V183__products_in_rules.sql"))) {
+            execute(Sql.of(new String(migration.readAllBytes(), StandardCharsets.UTF_8)));
+        }
+        // a start wakes the listeners; here another event does
+        BRAND.released(packs.product(), 1);
+        APPLICATION.settleAndPublish();
+
+        assertThat(newestVersion().getInt("version")).isEqualTo(stored + 1);
+        assertThat(newestVersion().getString("state")).isEqualTo("APPLIED");
+        assertThat(ADMIN.post("sales", sale(packs, 0)).expect(422).text()).contains("x.untested");
+    }
+
+    private static String untestedNamed(String product) {
+        return PARTS.formatted(
+                UNTESTED.replace("[\"product.test-bar\",\"set\"]", "[\"item.name\",\"is\",\"" + product + "\"]"));
+    }
+
+    private static void execute(Sql statement) {
+        APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> statement.update(session));
     }
 
     private static void publish(TestBrand brand, String json) {

@@ -22,6 +22,7 @@ import com.jitrace.spi.packfile.Condition;
 import com.jitrace.spi.packfile.Fact;
 import com.jitrace.spi.packfile.PackFile;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -78,7 +79,7 @@ class RuleTemplatesIT {
                     .filter(row -> row.operator().needsOperand())
                     .toList();
             for (Language language : Language.CONSOLE) {
-                PackRuleWording wording = new PackRuleWording(template, Texts.in(language));
+                PackRuleWording wording = new PackRuleWording(template, Map.of(), Texts.in(language));
                 assertThat(rows).isNotEmpty().allSatisfy(row -> {
                     Fact fact = wording.facts().find(row.fact()).orElseThrow();
                     assertThat(new RuleOperandReader(wording).read(fact, wording.operand(fact, row.operand())))

@@ -83,7 +83,7 @@ public class BrandRulesPage {
 
     public PackRuleWording wording() {
         if (wording == null) {
-            wording = new PackRuleWording(file(), consolePageContext.text());
+            wording = new PackRuleWording(file(), overview().products(), consolePageContext.text());
         }
         return wording;
     }

@@ -136,7 +136,7 @@ public class RuleDialogBean {
                                 || other.scope() == Fact.Scope.LOT
                                 || other.type() == FactType.DAY)
                         .map(wording::label)
-                : fact.choices().stream().map(value -> wording.value(fact, value));
+                : wording.choices(fact).stream();
         return new FactOption(
                 fact.name(),
                 wording.label(fact),

@@ -86,7 +86,8 @@ public class BrandRuleSetResource {
     @Operation(operationId = "readRuleSet", summary = "Read the versions and rules of the brand's own pack")
     public RuleSetAnswer read(@BeanParam ResponseLanguage language) {
         RuleSetService.Overview overview = ruleSets.overview();
-        PackRuleWording wording = new PackRuleWording(overview.edited(), Texts.in(language.chosen()));
+        PackRuleWording wording =
+                new PackRuleWording(overview.edited(), overview.products(), Texts.in(language.chosen()));
         return new RuleSetAnswer(
                 overview.versions().stream()
                         .map(version -> new RuleSetVersionAnswer(
