@@ -96,12 +96,14 @@ public class RecallAnswerService {
                 .find(party.tenant())
                 .map(Organisation::name)
                 .orElse("");
+        List<String> brandParties = organisationDirectory.ownParty(party.tenant()).map(Party::id).stream()
+                .toList();
         List<HolderQuestion> all = new ArrayList<>();
         for (RecallProgress one : databases.inTransaction(party.tenant(), () -> activeRecallReader.read(wanted))) {
             Optional<RecallProgress.Reply> reply =
                     Optional.ofNullable(one.answers().get(party.id()));
             long items = Math.max(
-                    one.effect().held().getOrDefault(party.id(), 0L),
+                    one.effect().answeredFor(brandParties).getOrDefault(party.id(), 0L),
                     reply.map(RecallProgress.Reply::items).orElse(0L));
             if (items > 0) {
                 String subject = user.required().has(Role.DISTRIBUTOR) ? one.subject() : "";

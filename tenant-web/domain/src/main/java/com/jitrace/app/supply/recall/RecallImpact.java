@@ -2,8 +2,10 @@ package com.jitrace.app.supply.recall;
 
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The items that a recall would cover, by their present state on the chain.
@@ -14,7 +16,7 @@ import java.util.TreeMap;
  * @param builtIn of them: parts built into another item
  * @param cancelled of them: cancelled or destroyed
  * @param held unsold items by the party id of their holder
- * @param addressed the items on the way by the party id of their addressee
+ * @param shipped the items on the way by their sender and addressee
  * @param sold sold items by ISO 3166-2 region; "" where none was recorded
  */
 public record RecallImpact(
@@ -24,13 +26,16 @@ public record RecallImpact(
         long builtIn,
         long cancelled,
         Map<String, Long> held,
-        Map<String, Long> addressed,
+        Map<Leg, Long> shipped,
         Map<String, Long> sold) {
+    /** The party ids of a shipment's sender and addressee. */
+    public record Leg(String from, String to) {}
+
     static final RecallImpact NOTHING = new RecallImpact(0, 0, 0, 0, 0, Map.of(), Map.of(), Map.of());
 
     public RecallImpact {
         held = Map.copyOf(held);
-        addressed = Map.copyOf(addressed);
+        shipped = Map.copyOf(shipped);
         sold = Map.copyOf(sold);
     }
 
@@ -43,14 +48,31 @@ public record RecallImpact(
         return held.values().stream().mapToLong(Long::longValue).sum();
     }
 
+    /** The unsold items by the party that answers for them: their holder, also while they travel back to one of the brand's own parties. */
+    public Map<String, Long> answeredFor(Collection<String> brandParties) {
+        Map<String, Long> items = new HashMap<>(held);
+        shipped.forEach((leg, count) -> {
+            if (brandParties.contains(leg.to())) {
+                items.merge(leg.from(), count, Long::sum);
+            }
+        });
+        return items;
+    }
+
+    /** The items on the way to partners, by addressee. */
+    public Map<String, Long> expectedByPartners(Collection<String> brandParties) {
+        return shipped.entrySet().stream()
+                .filter(one -> !brandParties.contains(one.getKey().to()))
+                .collect(Collectors.toMap(one -> one.getKey().to(), Map.Entry::getValue, Long::sum));
+    }
+
     /** Adds the items {@code first} to {@code last} of a run. */
     RecallImpact and(ItemStateRun run, int first, int last) {
         long count = Math.min(run.last(), last) - Math.max(run.first(), first) + 1L;
         ItemState state = run.state();
         return switch (state.status()) {
             case ItemState.ISSUED ->
-                new RecallImpact(
-                        items + count, notReleased + count, onTheWay, builtIn, cancelled, held, addressed, sold);
+                new RecallImpact(items + count, notReleased + count, onTheWay, builtIn, cancelled, held, shipped, sold);
             case ItemState.SOLD ->
                 new RecallImpact(
                         items + count,
@@ -59,7 +81,7 @@ public record RecallImpact(
                         builtIn,
                         cancelled,
                         held,
-                        addressed,
+                        shipped,
                         plus(sold, state.region(), count));
             case ItemState.RELEASED ->
                 state.addressee().isEmpty()
@@ -70,7 +92,7 @@ public record RecallImpact(
                                 builtIn,
                                 cancelled,
                                 plus(held, state.custodian(), count),
-                                addressed,
+                                shipped,
                                 sold)
                         : new RecallImpact(
                                 items + count,
@@ -79,19 +101,17 @@ public record RecallImpact(
                                 builtIn,
                                 cancelled,
                                 held,
-                                plus(addressed, state.addressee(), count),
+                                plus(shipped, new Leg(state.custodian(), state.addressee()), count),
                                 sold);
             case ItemState.CONSUMED ->
-                new RecallImpact(
-                        items + count, notReleased, onTheWay, builtIn + count, cancelled, held, addressed, sold);
+                new RecallImpact(items + count, notReleased, onTheWay, builtIn + count, cancelled, held, shipped, sold);
             default ->
-                new RecallImpact(
-                        items + count, notReleased, onTheWay, builtIn, cancelled + count, held, addressed, sold);
+                new RecallImpact(items + count, notReleased, onTheWay, builtIn, cancelled + count, held, shipped, sold);
         };
     }
 
-    private static Map<String, Long> plus(Map<String, Long> counts, String key, long count) {
-        Map<String, Long> out = new TreeMap<>(counts);
+    private static <K> Map<K, Long> plus(Map<K, Long> counts, K key, long count) {
+        Map<K, Long> out = new HashMap<>(counts);
         out.merge(key, count, Long::sum);
         return out;
     }

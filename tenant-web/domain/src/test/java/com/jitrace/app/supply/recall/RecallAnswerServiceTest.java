@@ -2,6 +2,7 @@ package com.jitrace.app.supply.recall;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.goods.movement.GoodsReclaimService;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -48,6 +49,7 @@ class RecallAnswerServiceTest {
 
         assertThat(recall.scope()).as("what lifting it names").isEqualTo(scope);
         assertThat(wine.asShop(recallAnswerService::questions))
+                .filteredOn(question -> question.recall() == recall.id())
                 .extracting(RecallAnswerService.HolderQuestion::items)
                 .containsExactly(4L);
         assertThat(other.as(Role.DISTRIBUTOR, recallAnswerService::questions)).isEmpty();
@@ -68,5 +70,31 @@ class RecallAnswerServiceTest {
                                 RecallProgress.Answer.HELD,
                                 4,
                                 APPLICATION.clock().millis())));
+    }
+
+    @Test
+    void aHolderAnswersForItemsThatTheBrandHasOrderedBack() {
+        wine.ship(wine.items(0, 6));
+        wine.receive(wine.items(0, 6));
+        RecallService.Published recall = recalled(new RecallScope.OfBatch(wine.ref()));
+        String party = wine.shop().party(wine.brand());
+        String brand = wine.brand().party(wine.brand());
+
+        wine.brand()
+                .as(
+                        Role.BRAND_ADMIN,
+                        () -> APPLICATION.the(GoodsReclaimService.class).reclaim(Set.of(party), brand));
+        APPLICATION.settle();
+
+        RecallImpact effect = wine.asBrand(() -> recallAnswerService.progress(recall.id()))
+                .orElseThrow()
+                .effect();
+        assertThat(effect.onTheWay()).isEqualTo(7);
+        assertThat(effect.answeredFor(Set.of(brand))).containsEntry(party, 7L);
+        assertThat(effect.expectedByPartners(Set.of(brand))).isEmpty();
+        assertThat(wine.asShop(recallAnswerService::questions))
+                .filteredOn(question -> question.recall() == recall.id())
+                .extracting(RecallAnswerService.HolderQuestion::items)
+                .containsExactly(7L);
     }
 }

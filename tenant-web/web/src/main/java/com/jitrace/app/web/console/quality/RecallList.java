@@ -88,13 +88,13 @@ public class RecallList {
         return opened;
     }
 
-    /** Those who have the items now, and those who have answered and given them away since. */
+    /** Those who have the items now or are sending them back, and those who have answered and given them away since. */
     public List<HolderLine> holders(RecallProgress recall) {
-        Map<String, Long> items = new HashMap<>(recall.effect().held());
+        Map<String, Long> items = new HashMap<>(recall.effect().answeredFor(goodsNameQueries.ownParties()));
         recall.answers().keySet().forEach(party -> items.putIfAbsent(party, 0L));
-        Stream<HolderLine> shipped = recall.effect().addressed().entrySet().stream()
-                .filter(one -> !goodsNameQueries.ownParties().contains(one.getKey()))
-                .map(one -> line(one, "SHIPPED"));
+        Stream<HolderLine> shipped =
+                recall.effect().expectedByPartners(goodsNameQueries.ownParties()).entrySet().stream()
+                        .map(one -> line(one, "SHIPPED"));
         return Stream.concat(items.entrySet().stream().map(one -> line(one, answer(recall, one.getKey()))), shipped)
                 .sorted(Comparator.comparing(HolderLine::name))
                 .toList();
