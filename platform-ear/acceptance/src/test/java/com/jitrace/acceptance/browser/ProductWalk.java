@@ -119,6 +119,13 @@ final class ProductWalk {
         office.program.settle();
         assertThat(office.check(item + "?lang=zh-CN")).contains("贺兰红");
         assertThat(office.check(item + "?lang=en")).contains(NAME).doesNotContain("贺兰红", "How to serve it");
+
+        brand = office.brandAt("products").fill("any-code", "helan ho").click("hit");
+        brand.click(brand.page().getByTestId("version").nth(1));
+        assertThat(brand.page().getByTestId("reopened")).containsText("This is version 2.");
+        brand.click("save-product").isTold("the new version");
+        office.program.settle();
+        assertThat(office.check(item + "?lang=zh-CN")).contains("How to serve it").doesNotContain("贺兰红");
     }
 
     void previewWords() {

@@ -303,4 +303,10 @@ public class ProductService {
     public List<ProductVersion> versions(String product) {
         return unitOfWork.inTransaction(() -> productVersionRepository.versionsOf(product));
     }
+
+    /** The data of one version of a product of the signed-in brand. Saving them again restores that version. */
+    public Optional<ProductData> version(String product, int number) {
+        return unitOfWork.readOnly(
+                () -> productVersionRepository.sheetNumbered(product, number).map(ProductDataVersion::sheet));
+    }
 }

@@ -84,6 +84,9 @@ public class ProductPage implements Serializable {
     /** The id of the product that has the typed GTIN already, or "". */
     private String other = "";
 
+    /** The number of the earlier version in the form, or "". */
+    private String reopened = "";
+
     private boolean published;
     private transient @Nullable List<ProductPackForm> forms;
 
@@ -99,14 +102,21 @@ public class ProductPage implements Serializable {
         Optional<Product> known = productCatalogue.find(user.required().organisation(), id);
         published = known.isPresent();
         gtin = known.map(Product::gtin).orElse(consolePageContext.parameter("draft"));
-        Optional<ProductData> draft = isEditing() ? productDraftService.find(gtin) : Optional.empty();
+        Optional<ProductData> earlier = known.flatMap(this::askedVersion);
+        reopened = earlier.isPresent() ? consolePageContext.parameter("version") : "";
+        Optional<ProductData> draft =
+                isEditing() && earlier.isEmpty() ? productDraftService.find(gtin) : Optional.empty();
         drafted = draft.isPresent() ? gtin : "";
         StaffFields stored = new StaffFields(
                 known.map(Product::sku).orElse(""), known.map(Product::unit).orElse(""));
         StaffFields shown = draft.isPresent() ? productDraftService.staffFields(gtin, stored) : stored;
         sku = shown.sku();
         unit = shown.unit();
-        draft.or(() -> known.map(Product::sheet)).ifPresent(this::show);
+        earlier.or(() -> draft).or(() -> known.map(Product::sheet)).ifPresent(this::show);
+        if (earlier.isPresent()) {
+            // an empty row removes a language that was added later
+            known.orElseThrow().sheet().translations().keySet().forEach(this::addLanguage);
+        }
         if (gtin.isEmpty() && !consolePageContext.parameter("example").isEmpty()) {
             gtin = productService.firstGtin();
             name = consolePageContext.say("first.example.name");
@@ -115,6 +125,13 @@ public class ProductPage implements Serializable {
         }
         addVendor();
         addLink();
+    }
+
+    private Optional<ProductData> askedVersion(Product product) {
+        String number = consolePageContext.parameter("version");
+        return isEditing() && number.matches("[0-9]{1,9}")
+                ? productService.version(product.id(), Integer.parseInt(number))
+                : Optional.empty();
     }
 
     private void show(ProductData sheet) {
@@ -298,6 +315,10 @@ public class ProductPage implements Serializable {
     /** A published product is read as facts until the person wants to change it. */
     public boolean isEditing() {
         return !published || consolePageContext.parameter("tab").equals("change");
+    }
+
+    public String reopened() {
+        return reopened;
     }
 
     public String drafted() {
