@@ -19,6 +19,9 @@ import java.util.stream.Collectors;
 /** The printed lot numbers of goods that the caller has found in the signed-in organisation's read model. Only their brand knows every lot. */
 @ApplicationScoped
 public class PrintedLotNumberLookup {
+    /** Stands for the items that have no lot. */
+    public static final String NO_LOT = "";
+
     private record GroupLot(GoodsSumKey group, String lot) {}
 
     private final Databases databases;
@@ -53,7 +56,11 @@ public class PrintedLotNumberLookup {
                 .findFirst();
     }
 
-    /** @param products of the groups' batches */
+    /**
+     * The lot numbers in each group, with {@link #NO_LOT} if it has items without one.
+     *
+     * @param products of the groups' batches
+     */
     public Map<GoodsSumKey, Set<String>> among(
             List<GoodsSumKey> groups, Map<String, GoodsNameQueries.BatchProduct> products) {
         Map<GoodsSumKey, Set<String>> all = new HashMap<>();
@@ -64,9 +71,12 @@ public class PrintedLotNumberLookup {
                         one -> one.getValue().brand(), Collectors.mapping(Map.Entry::getKey, Collectors.toList())))
                 .forEach((brand, refs) -> {
                     List<GroupLot> found = read(brand, refs, states);
-                    Set<String> ids = found.stream().map(GroupLot::lot).collect(Collectors.toSet());
+                    Set<String> ids = found.stream()
+                            .map(GroupLot::lot)
+                            .filter(lot -> !lot.isEmpty())
+                            .collect(Collectors.toSet());
                     Map<String, String> labels = databases.readOnly(brand, () -> lotRepository.labels(ids));
-                    found.forEach(one -> Optional.ofNullable(labels.get(one.lot()))
+                    found.forEach(one -> Optional.ofNullable(one.lot().isEmpty() ? NO_LOT : labels.get(one.lot()))
                             .ifPresent(all.computeIfAbsent(one.group(), group -> new TreeSet<>())::add));
                 });
         return all;
@@ -74,7 +84,6 @@ public class PrintedLotNumberLookup {
 
     private List<GroupLot> read(OrganisationId brand, List<String> refs, List<String> statuses) {
         return databases.readOnly(brand, () -> itemRunRepository.states(refs, statuses)).stream()
-                .filter(one -> !one.state().lot().isEmpty())
                 .map(one -> new GroupLot(
                         GoodsSumKey.of(one.ref(), one.state()), one.state().lot()))
                 .toList();

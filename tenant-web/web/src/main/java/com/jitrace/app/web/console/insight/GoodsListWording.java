@@ -57,7 +57,8 @@ public class GoodsListWording {
             String acts,
             long recalled,
             String units,
-            List<String> lots) {
+            List<String> lots,
+            boolean hasItemsWithoutLot) {
         public GoodsSumKey group() {
             return goods.group();
         }
@@ -66,8 +67,13 @@ public class GoodsListWording {
             return text.sayCounting(measure, "insight.items", goods.items());
         }
 
-        public String allLots() {
-            return String.join("; ", lots);
+        public String allLots(Texts text) {
+            return qualified(text, String.join("; ", lots));
+        }
+
+        /** Adds to the names of its lots that they do not cover all its items. */
+        public String qualified(Texts text, String lotNames) {
+            return hasItemsWithoutLot && !lots.isEmpty() ? text.say("goods.and-without-lot", lotNames) : lotNames;
         }
     }
 
@@ -103,7 +109,10 @@ public class GoodsListWording {
                                         .map(partyPlaceAndTimeWording::unit)
                                         .toList()))
                                 .orElse(""),
-                        List.copyOf(lots.getOrDefault(row.group(), Set.of()))))
+                        lots.getOrDefault(row.group(), Set.of()).stream()
+                                .filter(lot -> !lot.equals(PrintedLotNumberLookup.NO_LOT))
+                                .toList(),
+                        lots.getOrDefault(row.group(), Set.of()).contains(PrintedLotNumberLookup.NO_LOT)))
                 .toList();
     }
 

@@ -3,9 +3,12 @@ package com.jitrace.app.web.rest.label;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.lot.LotRepository;
+import com.jitrace.app.insight.stock.GoodsNameQueries;
+import com.jitrace.app.insight.stock.PrintedLotNumberLookup;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -17,7 +20,9 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -111,6 +116,22 @@ class PrintedLotsIT {
 
         assertThat(recalled()).containsExactly(0, 1, 2, 3, 9);
         assertThat(BRAND.admin.get("notices").text()).contains("print.recalled-lot-assigned");
+    }
+
+    @Test
+    void aRowOfGoodsSaysThatItsLotDoesNotCoverAllItems() {
+        BRAND.user.record("releases", tea.items(0, 1).and("lot", "A"));
+        BRAND.user.record("releases", tea.items(2, 9));
+
+        Map<GoodsSumKey, Set<String>> lots = BRAND.organisation.as(
+                Role.BRAND_USER,
+                () -> APPLICATION
+                        .the(PrintedLotNumberLookup.class)
+                        .among(
+                                List.of(new GoodsSumKey(tea.ref(), BRAND.party, "", "", "released")),
+                                APPLICATION.the(GoodsNameQueries.class).products(List.of(tea.ref()))));
+
+        assertThat(lots.values()).containsExactly(Set.of("A", PrintedLotNumberLookup.NO_LOT));
     }
 
     @Test
