@@ -45,8 +45,8 @@ class PartnerScopeIT {
     private static void assertRefused(String reason, String act, Batch item, String region) {
         Body request = Body.codes(item.code(0)).in(region);
         assertThat((act.equals("sell")
-                        ? PARTNER.distributor.post("sales", request)
-                        : PARTNER.distributor.post("shipments", request.and("to", PARTNER.party)))
+                                ? PARTNER.distributor.post("sales", request)
+                                : PARTNER.distributor.post("shipments", request.and("to", PARTNER.party)))
                         .faultsWithSubjects())
                 .containsExactly(" refusal." + reason);
         // the reason makes each file a new one
