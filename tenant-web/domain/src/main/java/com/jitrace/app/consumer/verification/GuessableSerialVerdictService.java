@@ -74,7 +74,7 @@ class GuessableSerialVerdictService {
                     Optional.empty(),
                     named.name(),
                     named.domain(),
-                    Optional.of(withoutFiles(product.sheet())),
+                    Optional.of(withoutFiles(product.sheet().published())),
                     List.of(new Verdict.Reason(
                             Verdict.Question.ISSUED, Verdict.Answer.NOT_CHECKED, PublicSerialLookup.GUESSABLE, "")),
                     List.of(),

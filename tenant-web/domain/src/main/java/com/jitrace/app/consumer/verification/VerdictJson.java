@@ -59,7 +59,7 @@ public final class VerdictJson {
                 .ifPresent(item -> json.add("gtin", item.gtin().value()).add("item", item.ref() + "/" + item.index()));
         verdict.product().ifPresent(sheet -> {
             JsonObjectBuilder attributes = JsonFactory.object();
-            sheet.attributes().forEach(attributes::add);
+            sheet.published().attributes().forEach(attributes::add);
             json.add(
                     "product",
                     JsonFactory.object()
@@ -70,7 +70,7 @@ public final class VerdictJson {
         });
         verdict.label().asReleased().ifPresent(sheet -> {
             JsonObjectBuilder attributes = JsonFactory.object();
-            sheet.attributes().forEach(attributes::add);
+            sheet.published().attributes().forEach(attributes::add);
             json.add(
                     "productAsReleased",
                     JsonFactory.object()

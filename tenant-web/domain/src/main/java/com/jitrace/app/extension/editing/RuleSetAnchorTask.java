@@ -1,8 +1,10 @@
 package com.jitrace.app.extension.editing;
 
 import com.jitrace.app.extension.PackStepCursorRepository;
+import com.jitrace.app.extension.ruleset.RuleSetAppliedEvent;
 import com.jitrace.app.extension.ruleset.RuleSetDraft;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
+import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
@@ -20,6 +22,7 @@ import java.util.Optional;
 public class RuleSetAnchorTask implements ScheduledTask {
     private final Databases databases;
     private final RuleSetRepository ruleSets;
+    private final EventPublisher eventPublisher;
     private final Outbox outbox;
     private final ChainGateway chain;
     private final OutboxRepository outboxRepository;
@@ -32,7 +35,9 @@ public class RuleSetAnchorTask implements ScheduledTask {
             Outbox outbox,
             ChainGateway chain,
             OutboxRepository outboxRepository,
-            PackStepCursorRepository packStepCursorRepository) {
+            PackStepCursorRepository packStepCursorRepository,
+            EventPublisher eventPublisher) {
+        this.eventPublisher = eventPublisher;
         this.databases = databases;
         this.ruleSets = ruleSets;
         this.outbox = outbox;
@@ -63,6 +68,7 @@ public class RuleSetAnchorTask implements ScheduledTask {
                 }
                 leafIndex(version.getOutboxId()).ifPresent(leafIndex -> {
                     version.applyAfter(leafIndex);
+                    eventPublisher.publish(new RuleSetAppliedEvent(version.getNumber()));
                     packStepCursorRepository.follow(file, leafIndex);
                 });
             });

@@ -4,10 +4,12 @@ import com.jitrace.app.extension.BrandOwnRulePack;
 import com.jitrace.app.extension.InstalledPackRegistry;
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.extension.ruleset.PublishedRuleSet;
+import com.jitrace.app.extension.ruleset.RuleSetAppliedEvent;
 import com.jitrace.app.extension.ruleset.RuleSetDraft;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.SaveResult;
@@ -33,6 +35,7 @@ public class RuleSetDraftService {
 
     private final UnitOfWork unitOfWork;
     private final RuleSetRepository ruleSets;
+    private final EventPublisher eventPublisher;
     private final InstalledPackRegistry installedPackRegistry;
     private final RuleProductResolver ruleProductResolver;
 
@@ -41,7 +44,9 @@ public class RuleSetDraftService {
             UnitOfWork unitOfWork,
             RuleSetRepository ruleSets,
             InstalledPackRegistry installedPackRegistry,
-            RuleProductResolver ruleProductResolver) {
+            RuleProductResolver ruleProductResolver,
+            EventPublisher eventPublisher) {
+        this.eventPublisher = eventPublisher;
         this.ruleProductResolver = ruleProductResolver;
         this.unitOfWork = unitOfWork;
         this.ruleSets = ruleSets;
@@ -75,7 +80,8 @@ public class RuleSetDraftService {
                 return SaveResult.NotStored.of("", "own-rules.pending");
             }
             if (!applied.equals(published)) {
-                ruleSets.addWithoutNote(applied, unitOfWork.user().accountId(), Instant.ofEpochMilli(unitOfWork.now()));
+                eventPublisher.publish(new RuleSetAppliedEvent(ruleSets.addWithoutNote(
+                        applied, unitOfWork.user().accountId(), Instant.ofEpochMilli(unitOfWork.now()))));
             }
             if (draft.isEmpty() || changed.file().equals(applied)) {
                 draft.discard();

@@ -1,11 +1,13 @@
 package com.jitrace.app.extension.editing;
 
 import com.jitrace.app.extension.ruleset.PublishedRuleSet;
+import com.jitrace.app.extension.ruleset.RuleSetAppliedEvent;
 import com.jitrace.app.extension.ruleset.RuleSetDraft;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.JobRequest;
 import com.jitrace.app.organisation.job.JobService;
@@ -35,6 +37,7 @@ public class RuleSetPublicationService {
 
     private final UnitOfWork unitOfWork;
     private final RuleSetRepository ruleSets;
+    private final EventPublisher eventPublisher;
     private final JobService jobService;
     private final OrganisationDirectory organisationDirectory;
     private final ChainRulesVersion rules;
@@ -49,7 +52,9 @@ public class RuleSetPublicationService {
             ChainRulesVersion rules,
             CommitmentFactory commitmentFactory,
             Outbox outbox,
-            OrganisationDirectory organisationDirectory) {
+            OrganisationDirectory organisationDirectory,
+            EventPublisher eventPublisher) {
+        this.eventPublisher = eventPublisher;
         this.organisationDirectory = organisationDirectory;
         this.unitOfWork = unitOfWork;
         this.ruleSets = ruleSets;
@@ -85,7 +90,7 @@ public class RuleSetPublicationService {
             Instant now = Instant.ofEpochMilli(unitOfWork.now());
             List<Long> submissions = new ArrayList<>();
             if (!needsNote(draft, inForce)) {
-                ruleSets.addWithoutNote(draft, who.accountId(), now);
+                eventPublisher.publish(new RuleSetAppliedEvent(ruleSets.addWithoutNote(draft, who.accountId(), now)));
             } else if (!rules.haveNotes()) {
                 return SaveResult.NotStored.of("", "own-rules.chain-too-old");
             } else if (stored.getDryRun().isEmpty() && needsDryRun(draft, inForce)) {

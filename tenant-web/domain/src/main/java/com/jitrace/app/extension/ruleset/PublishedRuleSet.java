@@ -70,6 +70,10 @@ public class PublishedRuleSet {
         state = RuleSetVersion.VersionState.REFUSED;
     }
 
+    public int getNumber() {
+        return number;
+    }
+
     /** Of its note. */
     public long getOutboxId() {
         return outboxId;

@@ -72,10 +72,12 @@ public interface RuleSetRepository {
         session().persist(version);
     }
 
-    /** For a version with the rules of the one in force. */
-    default void addWithoutNote(PackFile file, String author, Instant now) {
-        PublishedRuleSet version = new PublishedRuleSet(nextNumber(), PackFileWriter.write(file), author, now);
+    /** For a version with the rules of the one in force; returns its number. */
+    default int addWithoutNote(PackFile file, String author, Instant now) {
+        int number = nextNumber();
+        PublishedRuleSet version = new PublishedRuleSet(number, PackFileWriter.write(file), author, now);
         version.applyAfter(inForce().map(StoredFile::leafIndex).orElse(0L));
         add(version);
+        return number;
     }
 }

@@ -81,10 +81,6 @@ public class CatalogueRestorer {
                         product.id(), Optional.empty(), Optional.empty(), product.sheetHash()));
         int version = productVersionRepository.versionsOf(product.id()).size() + 1;
         productVersionRepository.insert(new ProductVersion(
-                new ProductVersion.Id(product.id(), version),
-                product.sheetHash(),
-                submission,
-                "JiTrace",
-                clock.millis()));
+                new ProductVersion.Id(product.id(), version), product, submission, "JiTrace", clock.millis()));
     }
 }

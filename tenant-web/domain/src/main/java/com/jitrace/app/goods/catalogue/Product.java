@@ -115,9 +115,10 @@ public class Product {
         return ProductData.parse(CanonicalJson.parse(sheet.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** The canonical JSON of the product data: the bytes whose hash is on the chain. */
+    /** The canonical JSON of the public sheet: the bytes whose hash is on the chain. */
     public String sheetText() {
-        return sheet;
+        ProductData data = sheet();
+        return data.privateValues().isEmpty() ? sheet : data.published().json().toString();
     }
 
     /** SHA-256 of that JSON as on the chain, 64 hex digits. */

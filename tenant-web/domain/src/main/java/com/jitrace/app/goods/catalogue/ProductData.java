@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.catalogue;
 
+import com.jitrace.app.extension.BrandOwnRulePack;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -7,13 +8,14 @@ import com.jitrace.chain.entry.Json;
 import com.jitrace.chain.merkle.Hash;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The data of a product; the hash of their canonical JSON is on the chain (docs/spec/documents.md).
+ * The data of a product; the hash of the canonical JSON of their {@linkplain #published public part} is on the chain (docs/spec/documents.md).
  *
  * @param name up to 200 characters
  * @param description up to 2,000 characters, may be ""
@@ -24,6 +26,7 @@ import java.util.stream.Collectors;
  * @param links additional links; the first one is the target for the GTIN alone
  * @param media its documents and videos
  * @param translations its words for readers of a language, by the language's tag
+ * @param privateValues the names of the attributes that only the brand and its rules may read
  */
 public record ProductData(
         String name,
@@ -34,7 +37,8 @@ public record ProductData(
         List<Vendor> vendors,
         List<ProductWebLink> links,
         List<ProductMediaLink> media,
-        Map<String, ProductTexts> translations) {
+        Map<String, ProductTexts> translations,
+        Set<String> privateValues) {
     public static final int NAME_CHARACTERS_MAX = 200;
     public static final int DESCRIPTION_CHARACTERS_MAX = 2_000;
     public static final int PICTURES_MAX = 6;
@@ -120,6 +124,7 @@ public record ProductData(
             throw new IllegalArgumentException("up to " + MEDIA_MAX + " documents and videos, not " + media.size());
         }
         attributes = Map.copyOf(attributes);
+        privateValues = Set.copyOf(privateValues);
         pictures = List.copyOf(pictures);
         signs = List.copyOf(signs);
         vendors = List.copyOf(vendors);
@@ -128,6 +133,39 @@ public record ProductData(
         translations = translations.entrySet().stream()
                 .filter(one -> !one.getValue().equals(ProductTexts.NONE))
                 .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** Product data without private values. */
+    public ProductData(
+            String name,
+            String description,
+            Map<String, String> attributes,
+            List<String> pictures,
+            List<String> signs,
+            List<Vendor> vendors,
+            List<ProductWebLink> links,
+            List<ProductMediaLink> media,
+            Map<String, ProductTexts> translations) {
+        this(name, description, attributes, pictures, signs, vendors, links, media, translations, Set.of());
+    }
+
+    /** The public sheet: these data without the private values. */
+    public ProductData published() {
+        if (privateValues.isEmpty()) {
+            return this;
+        }
+        Map<String, String> shown = new TreeMap<>(attributes);
+        shown.keySet().removeAll(privateValues);
+        return new ProductData(name, description, shown, pictures, signs, vendors, links, media, translations);
+    }
+
+    /** These data, in which the values of the brand's own fields are private unless they have one of these names. */
+    ProductData showingOwn(Set<String> shown) {
+        Set<String> hidden = attributes.keySet().stream()
+                .filter(value -> value.startsWith(BrandOwnRulePack.PACK + ".") && !shown.contains(value))
+                .collect(Collectors.toSet());
+        return new ProductData(
+                name, description, attributes, pictures, signs, vendors, links, media, translations, hidden);
     }
 
     /** What this reader reads. */
@@ -203,15 +241,16 @@ public record ProductData(
         String described = earlier.description.isEmpty() ? description : earlier.description;
         boolean sameWords = earlier.name.equals(name) && described.equals(description);
         return new ProductData(
-                earlier.name,
-                described,
-                values,
-                pictures,
-                signs,
-                vendors,
-                links,
-                media,
-                sameWords ? translations : earlier.translations);
+                        earlier.name,
+                        described,
+                        values,
+                        pictures,
+                        signs,
+                        vendors,
+                        links,
+                        media,
+                        sameWords ? translations : earlier.translations)
+                .showingOwn(published().attributes.keySet());
     }
 
     /** Empty lists are left out, so that products without them keep the same bytes and the same hash. */
@@ -227,6 +266,7 @@ public record ProductData(
         json = with(json, "links", links, ProductWebLink::json);
         json = with(json, "media", media, ProductMediaLink::json);
         json = with(json, "pictures", pictures, Json.Text::new);
+        json = with(json, "private", privateValues.stream().sorted().toList(), Json.Text::new);
         json = with(json, "signs", signs, Json.Text::new);
         json = with(
                 json,
@@ -257,7 +297,8 @@ public record ProductData(
                 list(json, "links", value -> ProductWebLink.parse((CanonicalJson) value)),
                 list(json, "media", value -> ProductMediaLink.parse((CanonicalJson) value)),
                 list(json, "translations", CanonicalJson.class::cast).stream()
-                        .collect(Collectors.toMap(one -> one.text("language"), ProductTexts::parse)));
+                        .collect(Collectors.toMap(one -> one.text("language"), ProductTexts::parse)),
+                Set.copyOf(list(json, "private", value -> ((Json.Text) value).value())));
     }
 
     private static <T> List<T> list(CanonicalJson json, String field, Function<Json, T> form) {
@@ -266,8 +307,9 @@ public record ProductData(
                 : List.of();
     }
 
+    /** Of the public sheet. */
     String hash() {
-        return Hash.over(json().canonical()).hex();
+        return Hash.over(published().json().canonical()).hex();
     }
 
     /** These data with other pictures. */

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.catalogue;
 
+import com.jitrace.app.extension.BrandOwnRulePack;
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.organisation.feature.FeatureUsageProbe;
 import com.jitrace.app.organisation.feature.OptionalBrandFeature;
@@ -140,5 +141,11 @@ public class ProductRepository {
     /** Whether the pages of its items list the parts inside. */
     public void setShowsParts(String id, boolean shown) {
         Sql.of("UPDATE product SET shows_parts = ? WHERE id = ?", shown, id).execute(session);
+    }
+
+    /** The products that have a value of one of the brand's own fields. */
+    List<String> idsWithOwnValues() {
+        return Sql.of("SELECT id FROM product WHERE sheet LIKE ? ORDER BY id", "%\"" + BrandOwnRulePack.PACK + ".%")
+                .texts(session);
     }
 }

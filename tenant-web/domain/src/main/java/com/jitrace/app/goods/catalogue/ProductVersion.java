@@ -1,10 +1,12 @@
 package com.jitrace.app.goods.catalogue;
 
+import com.jitrace.chain.merkle.Hash;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Table;
 import java.io.Serializable;
+import org.jspecify.annotations.Nullable;
 
 /** One version of a product's data: its author, its time, and the outbox row that sent it to the chain. */
 @Entity
@@ -18,6 +20,11 @@ public class ProductVersion {
     private Id id;
 
     private String sheetHash;
+
+    /** Names the document with all data, if some are not in the public sheet. Only queries read it. */
+    @SuppressWarnings("UnusedVariable")
+    private @Nullable String dataHash;
+
     private long outboxId;
     private String writtenBy;
     private long writtenAt;
@@ -25,9 +32,13 @@ public class ProductVersion {
     @SuppressWarnings("NullAway.Init")
     protected ProductVersion() {}
 
-    ProductVersion(Id id, String sheetHash, long outboxId, String writtenBy, long writtenAt) {
+    ProductVersion(Id id, Product product, long outboxId, String writtenBy, long writtenAt) {
         this.id = id;
-        this.sheetHash = sheetHash;
+        this.sheetHash = product.sheetHash();
+        ProductData data = product.sheet();
+        this.dataHash = data.privateValues().isEmpty()
+                ? null
+                : Hash.over(data.json().canonical()).hex();
         this.outboxId = outboxId;
         this.writtenBy = writtenBy;
         this.writtenAt = writtenAt;

@@ -27,7 +27,7 @@ public class ProductVersionRepository {
     /** The newest version with each set of attributes that the product has had, newest first, with the time at which it first had that set. */
     public List<ProductDataVersion> withDistinctAttributes(String product) {
         return read(product, Sql.of("""
-                SELECT MAX(p.version) AS version, MIN(p.written_at) AS written_at FROM product_version p JOIN document s ON s.hash = p.sheet_hash
+                SELECT MAX(p.version) AS version, MIN(p.written_at) AS written_at FROM product_version p JOIN document s ON s.hash = COALESCE(p.data_hash, p.sheet_hash)
                 WHERE p.product_id = ? GROUP BY SHA2(JSON_EXTRACT(s.content, '$.attributes'), 256)""", product));
     }
 
@@ -83,7 +83,7 @@ public class ProductVersionRepository {
     private List<ProductDataVersion> read(String product, Sql chosen) {
         return Sql.of("""
                 SELECT c.version, c.written_at, d.content FROM (?) c JOIN product_version v ON v.product_id = ? AND v.version = c.version
-                JOIN document d ON d.hash = v.sheet_hash ORDER BY c.version DESC""", chosen, product)
+                JOIN document d ON d.hash = COALESCE(v.data_hash, v.sheet_hash) ORDER BY c.version DESC""", chosen, product)
                 .list(
                         session,
                         row -> new ProductDataVersion(

@@ -1,8 +1,11 @@
 package com.jitrace.app.goods.catalogue;
 
+import com.jitrace.app.extension.BrandOwnRulePack;
+import com.jitrace.app.extension.ruleset.RuleSetRepository;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.ChainReferencedDocumentRepository;
 import com.jitrace.app.sync.document.CommitmentFactory;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -13,10 +16,14 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Creates versions of a product's data, in the transaction of the decision. */
 @Dependent
 class ProductVersionWriter {
+    private static final String PRODUCT_FACT = "product.";
+
     /** A product with new data, and the statement for the chain. */
     record Change(Product product, Statement statement) {}
 
@@ -28,6 +35,7 @@ class ProductVersionWriter {
     private final Databases databases;
     private final ProductRepository productRepository;
     private final ProductVersionRepository productVersionRepository;
+    private final RuleSetRepository ruleSetRepository;
 
     @Inject
     ProductVersionWriter(
@@ -38,7 +46,9 @@ class ProductVersionWriter {
             Keyring keyring,
             Databases databases,
             ProductRepository productRepository,
-            ProductVersionRepository productVersionRepository) {
+            ProductVersionRepository productVersionRepository,
+            RuleSetRepository ruleSetRepository) {
+        this.ruleSetRepository = ruleSetRepository;
         this.databases = databases;
         this.keyring = keyring;
         this.clock = clock;
@@ -50,11 +60,12 @@ class ProductVersionWriter {
     }
 
     /** The change that gives these data to the product with this GTIN; empty when the product has them already. */
-    Optional<Change> next(Gtin gtin, ProductData sheet) {
+    Optional<Change> next(Gtin gtin, ProductData data) {
+        ProductData sheet = withPrivateValues(data);
         Optional<Product> known = productRepository.findByGtin(gtin);
         if (known.isPresent()
                 && !known.get().isWithdrawn()
-                && known.get().sheetHash().equals(sheet.hash())) {
+                && known.get().sheet().equals(sheet)) {
             return Optional.empty();
         }
         Product product = known.orElseGet(() -> {
@@ -63,9 +74,43 @@ class ProductVersionWriter {
             productRepository.insert(added);
             return added;
         });
+        describe(product, sheet);
+        return Optional.of(new Change(product, statement(product, gtin, known.isEmpty())));
+    }
+
+    /** The change after which a product's public sheet has the own values that the brand shows now, and no others; empty if it has them. */
+    Optional<Change> withShownValues(Product product) {
+        ProductData sheet = withPrivateValues(product.sheet());
+        if (sheet.equals(product.sheet())) {
+            return Optional.empty();
+        }
+        boolean withdrawn = product.isWithdrawn();
+        describe(product, sheet);
+        if (withdrawn) {
+            product.withdraw();
+        }
+        return Optional.of(
+                new Change(product, statement(product, Gtin.read(product.gtin()).orElseThrow(), false)));
+    }
+
+    private ProductData withPrivateValues(ProductData data) {
+        ProductData hidingAll = data.showingOwn(Set.of());
+        if (hidingAll.privateValues().isEmpty()) {
+            return hidingAll;
+        }
+        return data.showingOwn(ruleSetRepository.inForce().stream()
+                .flatMap(stored -> stored.file().page().stream())
+                .filter(fact -> fact.startsWith(PRODUCT_FACT))
+                .map(fact -> BrandOwnRulePack.PACK + "." + fact.substring(PRODUCT_FACT.length()))
+                .collect(Collectors.toSet()));
+    }
+
+    private void describe(Product product, ProductData sheet) {
         product.describe(sheet, clock.millis());
         chainReferencedDocumentRepository.storeDocument(sheet.json());
-        return Optional.of(new Change(product, statement(product, gtin, known.isEmpty())));
+        if (!sheet.privateValues().isEmpty()) {
+            chainReferencedDocumentRepository.storeDocument(sheet.published().json());
+        }
     }
 
     private Statement statement(Product product, Gtin gtin, boolean isNew) {
@@ -83,16 +128,29 @@ class ProductVersionWriter {
     long send(SignedInUser who, String party, List<Change> changes) {
         List<Statement> statements = changes.stream().map(Change::statement).toList();
         long outboxRow = outbox.add(who.organisation(), party, "product", who, statements);
+        storeVersions(changes, outboxRow, who.displayName());
+        return outboxRow;
+    }
+
+    /** The same for changes that follow from an earlier decision. */
+    void sendWithoutAuthor(OrganisationId brand, String party, List<Change> changes) {
+        if (!changes.isEmpty()) {
+            storeVersions(
+                    changes,
+                    outbox.addAgain(
+                            brand,
+                            party,
+                            changes.stream().map(Change::statement).toList()),
+                    "JiTrace");
+        }
+    }
+
+    private void storeVersions(List<Change> changes, long outboxRow, String author) {
         for (Change change : changes) {
             String product = change.product().id();
             int version = productVersionRepository.versionsOf(product).size() + 1;
             productVersionRepository.insert(new ProductVersion(
-                    new ProductVersion.Id(product, version),
-                    change.product().sheetHash(),
-                    outboxRow,
-                    who.displayName(),
-                    clock.millis()));
+                    new ProductVersion.Id(product, version), change.product(), outboxRow, author, clock.millis()));
         }
-        return outboxRow;
     }
 }

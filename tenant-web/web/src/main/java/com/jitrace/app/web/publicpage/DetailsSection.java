@@ -61,7 +61,7 @@ public final class DetailsSection {
     public List<ItemPage.Fact> corrections() {
         return verdict.label()
                 .asReleased()
-                .flatMap(then -> verdict.product().map(now -> corrections(then, now)))
+                .flatMap(then -> verdict.product().map(now -> corrections(then.published(), now.published())))
                 .orElse(List.of());
     }
 

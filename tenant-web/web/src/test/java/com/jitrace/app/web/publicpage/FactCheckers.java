@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Runs the checkers for Java and, where it is installed, for Node.js on an answer. */
-final class FactCheckers {
+public final class FactCheckers {
     private FactCheckers() {}
 
     /** What each printed, after its exit code. */
-    static List<String> run(JsonObject answer) throws IOException, InterruptedException {
+    public static List<String> run(JsonObject answer) throws IOException, InterruptedException {
         Path folder = Files.createDirectories(Path.of("target/kept-answers"));
         Path saved = Files.writeString(
                 Files.createTempFile(folder, "facts", ".json"),

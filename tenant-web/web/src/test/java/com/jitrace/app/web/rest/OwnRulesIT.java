@@ -16,6 +16,7 @@ import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestRules;
+import com.jitrace.app.web.publicpage.FactCheckers;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -444,6 +445,27 @@ class OwnRulesIT {
         assertThat(newestVersion().getInt("version")).isEqualTo(stored + 1);
         assertThat(newestVersion().getString("state")).isEqualTo("APPLIED");
         assertThat(ADMIN.post("sales", sale(packs, 0)).expect(422).text()).contains("x.untested");
+    }
+
+    @Test
+    void aProductsValueIsPublicOnlyWhileItsFieldIsShown() throws IOException, InterruptedException {
+        Batch pumps = pumps("4711", 1);
+        APPLICATION.settleAndPublish();
+        assertThat(pumps.verdict(0).toString()).doesNotContain("test-bar");
+        assertThat(FactCheckers.run(pumps.verdict(0))).isNotEmpty().allMatch(said -> said.startsWith("0 "));
+
+        publish(BRAND, PARTS.formatted("").replace("\"page\":[", "\"page\":[\"product.test-bar\","));
+        APPLICATION.settleAndPublish();
+        assertThat(pumps.verdict(0).getJsonObject("proof").getString("sheet")).contains("\"x.test-bar\":\"4711\"");
+
+        publish(BRAND, PARTS.formatted(""));
+        APPLICATION.settleAndPublish();
+        describe(pumps.gtin(), "4712");
+        APPLICATION.settleAndPublish();
+        assertThat(pumps.verdict(0).toString()).doesNotContain("test-bar");
+        assertThat(FactCheckers.run(pumps.verdict(0))).isNotEmpty().allMatch(said -> said.startsWith("0 "));
+        assertThat(ADMIN.get("products").text()).contains("4712");
+        assertThat(ADMIN.get("notices").text()).contains("product.values-withdrawn");
     }
 
     private static String untestedNamed(String product) {
