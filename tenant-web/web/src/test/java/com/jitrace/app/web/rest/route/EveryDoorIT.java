@@ -293,10 +293,7 @@ class EveryDoorIT {
                             StoryStep.document(stolen).json().toString())
                     .expect(200);
             route.runToEnd();
-            assertThat(route.summary())
-                    .singleElement()
-                    .asString()
-                    .endsWith("RECORDED 1 [captures.counts, epcis.only-noted]");
+            assertThat(route.summary()).singleElement().asString().endsWith("RECORDED 1 [captures.counts, epcis.held]");
         }
     }
 
