@@ -153,7 +153,9 @@ public final class BrandOwnRulePack {
 
     /** Whether the name is one of {@link #result}. */
     static boolean isResult(String name) {
-        return name.equals(PREFIX + Facts.PASSED) || name.equals(PREFIX + Facts.VERSION);
+        return name.equals(PREFIX + Facts.PASSED)
+                || name.equals(PREFIX + Facts.VERSION)
+                || name.equals(StepPackValuesDocument.MADE_AT);
     }
 
     /** Empty unless the step has limits, or had some that it missed. */

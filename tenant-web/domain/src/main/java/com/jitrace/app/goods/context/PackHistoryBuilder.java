@@ -9,7 +9,6 @@ import com.jitrace.app.sync.document.StepPackValuesDocument;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.spi.BusinessStep;
 import com.jitrace.spi.ProcessStep;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +64,7 @@ final class PackHistoryBuilder {
                 .orElse(new StepPackValuesDocument(event.act(), Map.of()));
         return new ProcessStep(
                 pack.businessStep(document.step()).map(BusinessStep::id).orElse(name(event)),
-                Instant.ofEpochMilli(event.happenedAt()),
+                document.madeAt(event.happenedAt()),
                 event.region(),
                 Optional.ofNullable(openings.get(event.opening()))
                         .map(place -> place.text("city"))

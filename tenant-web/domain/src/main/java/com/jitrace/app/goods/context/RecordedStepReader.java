@@ -54,9 +54,16 @@ public final class RecordedStepReader {
 
     /** What rules call {@code last}: the step of this kind that was made last, unless one that ends it has followed. */
     public Optional<RecordedStep> last(StepDefinition step) {
-        return new StepHistory<>(journey.events(), this::name, event -> Instant.ofEpochMilli(event.happenedAt()))
+        return new StepHistory<>(journey.events(), this::name, this::madeAt)
                 .last(step.id(), step.endedBy())
                 .map(event -> new RecordedStep(event, opening(event).flatMap(StepValueCommitments::of)));
+    }
+
+    private Instant madeAt(ItemJourneyStep event) {
+        return opening(event)
+                .flatMap(StepPackValuesDocument::of)
+                .map(document -> document.madeAt(event.happenedAt()))
+                .orElse(Instant.ofEpochMilli(event.happenedAt()));
     }
 
     private String name(ItemJourneyStep event) {

@@ -74,7 +74,8 @@ final class PlaceAndTimeReader {
         Optional<Long> recent = meanings.stream()
                 .filter(time -> MovementTimeLimits.isRecent(time, now))
                 .findFirst();
-        if (recent.isEmpty() && MovementImporter.act(check.options()) == ImportableMovementKind.PARTNER_SALE) {
+        ImportableMovementKind act = MovementImporter.act(check.options());
+        if (recent.isEmpty() && (act == ImportableMovementKind.PARTNER_SALE || act == ImportableMovementKind.STEP)) {
             // the engine checks its age; a day like 3/4/2027 must be written clearly
             return Optional.of(meanings)
                     .filter(all -> all.size() == 1)

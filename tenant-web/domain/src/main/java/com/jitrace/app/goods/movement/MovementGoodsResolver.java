@@ -122,9 +122,9 @@ class MovementGoodsResolver {
 
     private static Optional<MovementRefusal> misformed(MovementStep step, long now) {
         long at = step.at().orElse(now);
-        if (at > now + AHEAD_MILLIS_MAX || !MovementTimeLimits.fits(Math.min(at, now), now, step.isReportedSale())) {
+        if (at > now + AHEAD_MILLIS_MAX || !MovementTimeLimits.fits(Math.min(at, now), now, step.mayBeOld())) {
             return Optional.of(
-                    new MovementRefusal("at", step.isReportedSale() ? "capture.reported-time" : "capture.time-window"));
+                    new MovementRefusal("at", step.mayBeOld() ? "capture.reported-time" : "capture.time-window"));
         }
         return switch (step.action()) {
             case MovementAction.Ship ship

@@ -12,8 +12,10 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.StepPackValuesDocument;
 import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +33,9 @@ final class PlannedStep {
 
     /** The day of a reported sale that is older than an entry may be. */
     final Optional<LocalDate> earlierDay;
+
+    /** The time of an own step that is older than an entry may be. */
+    private final Optional<Instant> earlierTime;
 
     /** Whether it is a sale that is reported afterwards: for a partner, or by a till that was offline. */
     final boolean alreadyHappened;
@@ -74,7 +79,10 @@ final class PlannedStep {
         this.earlierDay = step.where()
                 .filter(place -> step.isReportedSale() && !MovementTimeLimits.isRecent(stated, now))
                 .map(place -> TimeZones.day(stated, place.region()));
-        this.at = earlierDay.isPresent() ? now : stated;
+        this.earlierTime = step.isOwnStep() && !MovementTimeLimits.isRecent(stated, now)
+                ? Optional.of(Instant.ofEpochMilli(stated))
+                : Optional.empty();
+        this.at = earlierDay.isPresent() || earlierTime.isPresent() ? now : stated;
         this.alreadyHappened = step.isReportedSale()
                 || (action instanceof MovementAction.Sell && MovementTimeLimits.isPast(stated, now));
         this.namedItems = namedItems;
@@ -85,6 +93,7 @@ final class PlannedStep {
         this.step = whole.step;
         this.action = action;
         this.earlierDay = whole.earlierDay;
+        this.earlierTime = whole.earlierTime;
         this.at = whole.at;
         this.alreadyHappened = whole.alreadyHappened;
         this.namedItems = namedItems;
@@ -104,6 +113,13 @@ final class PlannedStep {
     /** Refuses the other parts for the same reasons. */
     void shareRefusals() {
         parts.stream().filter(part -> !part.equals(this)).forEach(part -> refusals.forEach(part::refuse));
+    }
+
+    /** Keeps what the packs add to it, by brand. */
+    void keep(Map<OrganisationId, StepPackValuesDocument> ofPacks) {
+        Map<OrganisationId, StepPackValuesDocument> all = new HashMap<>(ofPacks);
+        earlierTime.ifPresent(time -> all.replaceAll((brand, document) -> document.madeEarlier(time)));
+        documents = all;
     }
 
     MovementAction action() {

@@ -104,7 +104,7 @@ class StepRuleEvaluator {
 
     private static void keep(IndependentStepGroup round, List<PlannedStep> steps, MovementRuleResult ruling) {
         if (!ruling.documents().isEmpty()) {
-            steps.forEach(one -> one.documents = ruling.documents());
+            steps.forEach(one -> one.keep(ruling.documents()));
         }
         ruling.remarks()
                 .forEach(remark ->

@@ -2,6 +2,8 @@ package com.jitrace.app.sync.document;
 
 import com.jitrace.chain.entry.CanonicalJson;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -12,8 +14,22 @@ import java.util.Optional;
  * @param values by {@code pack.attribute}
  */
 public record StepPackValuesDocument(String step, Map<String, String> values) {
+    /** The value with the time of a brand's own step that is older than an entry's time may be. No field can have this name. */
+    public static final String MADE_AT = "x.made_at";
+
     public StepPackValuesDocument {
         values = Map.copyOf(values);
+    }
+
+    public StepPackValuesDocument madeEarlier(Instant time) {
+        Map<String, String> all = new HashMap<>(values);
+        all.put(MADE_AT, time.toString());
+        return new StepPackValuesDocument(step, all);
+    }
+
+    /** When the step was made: at its entry's time, unless it has an earlier one. */
+    public Instant madeAt(long entryMillis) {
+        return values.containsKey(MADE_AT) ? Instant.parse(values.get(MADE_AT)) : Instant.ofEpochMilli(entryMillis);
     }
 
     public CanonicalJson json() {

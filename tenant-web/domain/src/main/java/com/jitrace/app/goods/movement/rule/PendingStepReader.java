@@ -93,7 +93,7 @@ class PendingStepReader {
                 names(event, document, rules, events).forEach((name, items) -> {
                     ProcessStep step = new ProcessStep(
                             name,
-                            event.details().at().map(Instant::ofEpochMilli).orElse(now),
+                            document.madeAt(event.details().at().orElse(now.toEpochMilli())),
                             event.details().place().map(EventPlace::region).orElse(""),
                             "",
                             author,

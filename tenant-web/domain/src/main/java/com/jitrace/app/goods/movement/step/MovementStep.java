@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.movement.step;
 
+import com.jitrace.app.extension.BrandOwnRulePack;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.chain.entry.AuthorisableAct;
@@ -45,6 +46,16 @@ public record MovementStep(
     /** Whether it is a sale that a partner has reported, which may have been long ago. */
     public boolean isReportedSale() {
         return action instanceof MovementAction.Sell(boolean forPartner) && forPartner;
+    }
+
+    /** Whether it is one of a brand's own steps, such as a test. */
+    public boolean isOwnStep() {
+        return action instanceof MovementAction.PackStep step && step.name().startsWith(BrandOwnRulePack.PACK + ".");
+    }
+
+    /** Whether it may be older than an entry's time may be. Its entry then has the present time, and commits to the earlier one. */
+    public boolean mayBeOld() {
+        return isReportedSale() || isOwnStep();
     }
 
     /** Sorts packings that came in any order so that each unit is filled before it is packed. Other steps keep their order. */

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /** When a movement may have happened. */
 public final class MovementTimeLimits {
-    private static final Duration REPORTED_SALE_AGE_MAX = Duration.ofDays(20 * 365);
+    private static final Duration LATE_REPORT_AGE_MAX = Duration.ofDays(20 * 365);
 
     /** An hour less than the validators allow, for the way to them. */
     private static final long AGE_MILLIS_MAX = com.jitrace.chain.entry.ChainLimits.EVENT_AGE_MILLIS_MAX - 3_600_000L;
@@ -39,8 +39,8 @@ public final class MovementTimeLimits {
                 .toList();
     }
 
-    /** The same for any step. Partners report their sales late, and a workshop sees an item years after its sale. */
-    public static boolean fits(long at, long now, boolean reportedSale) {
-        return reportedSale ? at <= now && now - at <= REPORTED_SALE_AGE_MAX.toMillis() : isRecent(at, now);
+    /** The same for any step. Partners and test benches report late, and a workshop sees an item years after its sale. */
+    public static boolean fits(long at, long now, boolean mayBeOld) {
+        return mayBeOld ? at <= now && now - at <= LATE_REPORT_AGE_MAX.toMillis() : isRecent(at, now);
     }
 }

@@ -61,6 +61,24 @@ class LastTestCountsIT {
     }
 
     @Test
+    void testsOfLastMonthAreRecordedAndCountByTheirTimes() {
+        int day = 24 * 60;
+        upload(
+                "code,step,at,x.bar",
+                row(0, "x.bench", ago(30), "11"),
+                row(1, "x.bench", ago(30 * day), "11"),
+                row(2, "x.bench", ago(40 * day), "11"));
+
+        upload(
+                "code,step,at,x.bar",
+                row(0, "x.bench", ago(35 * day), "17"),
+                row(1, "x.bench", ago(35 * day), "17"),
+                row(2, "x.bench", ago(35 * day), "17"));
+
+        assertThat(outcomes(3)).containsExactly("no stopped", "no stopped", "yes shipped");
+    }
+
+    @Test
     void bothTestsOfAnItemInOneFileAreRecorded() {
         upload(
                 "code,step,at,x.bar",
