@@ -146,7 +146,8 @@ class DeliveriesIT {
                 .expect(200);
         assertThat(done.object().getString("done")).isEqualTo(decision);
         assertThat(side.outcomes(done))
-                .isNotEmpty()
+                .as("only a request to send goods back records nothing")
+                .matches(outcomes -> outcomes.isEmpty() == decision.equals("ASK_BACK"))
                 .allMatch(outcome -> outcome.getString("state").equals("FINAL"));
     }
 }

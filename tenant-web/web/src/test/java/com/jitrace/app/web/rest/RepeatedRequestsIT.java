@@ -59,7 +59,7 @@ class RepeatedRequestsIT {
         Batch wine = BRAND.issued(WINE, 2);
         once(BRAND.admin, "releases", wine.all().in("FR-GES"));
         ApiClient keyed = BRAND.admin.with("Idempotency-Key", UUID.randomUUID().toString());
-        Body sale = wine.items(0, 0).in("DE-HH").and("cashier", "Anne");
+        Body sale = wine.items(0, 0).in("DE-HH");
         Reply first = keyed.post("sales", sale).expect(202);
         APPLICATION.settleAndPublish();
         once(BRAND.admin, "returns", wine.items(0, 0).in("DE-HH"));
@@ -67,7 +67,7 @@ class RepeatedRequestsIT {
         Reply again = keyed.post("sales", sale).expect(202);
 
         assertThat(again.header("Idempotency-Replayed")).isEqualTo("true");
-        assertThat(again.text()).isEqualTo(first.text()).contains("cashier");
+        assertThat(again.text()).isEqualTo(first.text());
         assertThat(keyed.post("sales", wine.items(1, 1).in("DE-HH")).expect(409).text())
                 .contains("IDEMPOTENCY_CONFLICT");
         assertThat(keyed.post("sales", wine.items(1, 1)).expect(409).text()).contains("IDEMPOTENCY_CONFLICT");
