@@ -71,13 +71,13 @@ record ReleasedAnswers(Caller anybody, JsonObject contents) {
         System.out.println("released-data: " + text(contents, "release") + ": " + lists.size() + " lists are the same");
     }
 
-    /** The upgrade tells a brand of the codes that its consumers have already been warned of, and of a licence that runs out; a supplier of codes that are ready. */
+    /** The upgrade tells a brand of the codes that its consumers have already been warned of, of values that were public, and of a licence that runs out; a supplier of codes that are ready. */
     private static JsonElement withoutAlerts(JsonElement answer) {
         if (answer instanceof JsonArray rows) {
             rows.asList()
                     .removeIf(row -> row instanceof JsonObject fields
                             && fields.get("kind") instanceof JsonPrimitive kind
-                            && kind.getAsString().matches("alert\\.raised|part\\.ready|licence\\..*"));
+                            && kind.getAsString().matches("alert\\.raised|part\\.ready|product\\.values-withdrawn|licence\\..*"));
         }
         return answer;
     }

@@ -1,5 +1,7 @@
 package com.jitrace.acceptance.browser;
 
+import com.jitrace.chain.merkle.Hash;
+import java.nio.charset.StandardCharsets;
 import static com.jitrace.acceptance.browser.Release.rows;
 import static com.jitrace.acceptance.browser.Release.text;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,6 +24,8 @@ import java.util.stream.Stream;
 
 /** The things that release a257c130 stored under the names of other things: opened items, refill alerts, a chat and a hidden code's design. */
 record ReleasedNames(JsonObject owners) {
+    /** The sheet of the product with own fields, without those that are not shown. */
+    private static final String PUBLIC_SHEET = "{\"attributes\":{\"x.serve-at\":\"8\"},\"description\":\"\",\"name\":\"Crémant du Moulin Rosé\"}";
 
     /** Changes the recorded answers, also those about the owners' items, as the changelog's upgrade steps say. */
     void renameIn(JsonObject contents) {
@@ -36,6 +40,25 @@ record ReleasedNames(JsonObject owners) {
                 .map(id -> "brand-admin alerts/" + id)
                 .filter(lists::has)
                 .forEach(alert -> lists.getAsJsonObject(alert).addProperty("kind", "REFILL"));
+        nameProductsByGtin(lists.getAsJsonObject("brand-admin rules"));
+        lists.entrySet().stream()
+                .filter(list -> list.getKey().matches("\\S+ products(/\\w+)?"))
+                .flatMap(list -> list.getValue().isJsonArray()
+                        ? list.getValue().getAsJsonArray().asList().stream()
+                        : Stream.of(list.getValue()))
+                .map(JsonElement::getAsJsonObject)
+                .filter(product -> text(product, "id").equals(text(owners.getAsJsonObject("fieldsNotShown"), "product")))
+                .forEach(product -> product.addProperty("sheetHash", Hash.over(PUBLIC_SHEET.getBytes(StandardCharsets.UTF_8)).hex()));
+    }
+
+    /** The upgrade publishes a fifth version, whose commitment has a random salt. */
+    private static void nameProductsByGtin(JsonObject rules) {
+        rows(rules, "rules").forEach(rule -> rule.addProperty("sentence", text(rule, "sentence")
+                .replaceFirst("product’s (GTIN|name) is .*? and", "product is Crémant du Moulin Rosé (09506000134611) and")));
+        JsonObject fifth = new JsonObject();
+        fifth.addProperty("version", 5);
+        fifth.addProperty("state", "APPLIED");
+        rules.getAsJsonArray("versions").asList().addFirst(fifth);
     }
 
     private List<String> refillAlerts() {

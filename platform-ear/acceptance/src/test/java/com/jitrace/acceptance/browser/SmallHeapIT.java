@@ -86,7 +86,7 @@ class SmallHeapIT {
             new WorstFile(CAPTURE, JSON, () -> WorstDocuments.epcisJsonWithMostText(460), "202 "),
             new WorstFile(ADOPTIONS, JSON, WorstDocuments::jsonWithMostValues, "250000 values"),
             new WorstFile(ADOPTIONS, JSON, WorstDocuments::jsonWithLongestText, "2097152 bytes"),
-            new WorstFile(ADOPTIONS, JSON, WorstDocuments::jsonWithLargestTree, "FIELD_MISSING"),
+            new WorstFile(ADOPTIONS, JSON, WorstDocuments::jsonWithLargestTree, "FIELD_UNKNOWN"),
             new WorstFile(SALES, CSV, WorstTables::csvWithOneRow, "more than 50 columns"),
             new WorstFile(SALES, CSV, WorstTables::csvWithOneCell, "more than 1000000 characters"),
             new WorstFile(SALES, CSV, () -> WorstTables.csvWithMostCells(WorstTables.ROWS), "too little memory"),

@@ -80,7 +80,8 @@ public final class TeaWalk implements AutoCloseable {
         page.navigate(item + "?lang=en");
         assertThat(page.locator(".verdict")).isVisible();
         assertThat(page.getByTestId("pack-reason")).hasCount(0);
-        assertThat(page.getByTestId("pack-section")).hasCount(0);
+        assertThat(page.getByTestId("pack-section")).containsText("Wuyi");
+        assertThat(page.getByTestId("pack-section")).not().containsText("About this tea");
     }
 
     public void readsThePageOfTheSdk() {
