@@ -46,7 +46,7 @@ public final class FactCheckers {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         int exit = Checker.run(words, new PrintStream(printed, true, StandardCharsets.UTF_8));
         List<String> said = new ArrayList<>(List.of(exit + " " + printed.toString(StandardCharsets.UTF_8)));
-        if (ReleasedCheckers.hasNode()) {
+        if (VerdictCheckers.hasNode()) {
             Path program = Files.write(Files.createTempFile(folder, "checker", ".mjs"), OfflineCheckerFiles.program());
             Process node = new ProcessBuilder(Stream.concat(Stream.of("node", program.toString()), words.stream())
                             .toList())

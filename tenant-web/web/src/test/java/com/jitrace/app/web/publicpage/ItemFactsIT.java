@@ -211,7 +211,7 @@ class ItemFactsIT {
                                 "recorded: last.tasting.score is 91",
                                 "recorded: last.ship.lorry is A-7",
                                 "recorded: file.picture is " + picture));
-        ReleasedCheckers.accept(tins, 0);
+        VerdictCheckers.accept(tins, 0);
     }
 
     @Test

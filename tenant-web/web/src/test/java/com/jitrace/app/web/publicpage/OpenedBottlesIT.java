@@ -78,7 +78,7 @@ class OpenedBottlesIT {
         assertThat(pages)
                 .isNotEmpty()
                 .allSatisfy(page -> assertThat(page).contains(bottles.ref() + "-A", " in Shantou"));
-        assertThat(ReleasedCheckers.accept(bottles, 0)).isEqualTo("OPENED");
+        assertThat(VerdictCheckers.accept(bottles, 0)).isEqualTo("OPENED");
         assertThat(bottles.acts(0)).containsExactly("release", "ship", "observe");
         assertThat(events("item.opened", bottles)).isEqualTo(1);
         assertThat(events("voucher.given", bottles)).isEqualTo(1);
@@ -119,7 +119,7 @@ class OpenedBottlesIT {
                 .as("in another prefecture")
                 .isEqualTo("MEDIUM");
 
-        assertThat(ReleasedCheckers.accept(bottles, 0)).isEqualTo("OPENED");
+        assertThat(VerdictCheckers.accept(bottles, 0)).isEqualTo("OPENED");
         assertThat(BRAND.user
                         .post("visits/scans", Body.of("code", bottles.code(0)))
                         .object()
@@ -190,7 +190,7 @@ class OpenedBottlesIT {
                 .doesNotContain("Chaonan");
 
         assertThat(open(bottles, 1, "city=")).as("without a place").containsPattern("Opened on [^<]*\\d{4}\\.<");
-        assertThat(ReleasedCheckers.accept(bottles, 1)).isEqualTo("OPENED");
+        assertThat(VerdictCheckers.accept(bottles, 1)).isEqualTo("OPENED");
     }
 
     @Test
@@ -223,7 +223,7 @@ class OpenedBottlesIT {
                 .map(line -> line.now().sold())
                 .containsExactly(3L);
 
-        assertThat(ReleasedCheckers.accept(bottles, 1)).isEqualTo("SOLD");
+        assertThat(VerdictCheckers.accept(bottles, 1)).isEqualTo("SOLD");
         aDayPasses();
         assertThat(new Drinker().opens("/c/" + bottles.code(1))).contains(AMBER, "Opened on", "Recorded as sold on");
     }
@@ -238,7 +238,7 @@ class OpenedBottlesIT {
         assertThat(withdraw(TestBrand.shared(), bottles)).as("by another brand").isFalse();
         assertThat(withdraw(BRAND, bottles)).isTrue();
 
-        assertThat(ReleasedCheckers.accept(bottles, 0)).isEqualTo("OPEN");
+        assertThat(VerdictCheckers.accept(bottles, 0)).isEqualTo("OPEN");
         assertThat(alerts(bottles)).isEmpty();
         assertThat(new Drinker().opens("/c/" + bottles.code(0) + "?near=CN-4403"))
                 .as("the place of opening is no part of the channel")

@@ -24,11 +24,11 @@ import java.nio.file.StandardCopyOption;
 import java.util.stream.Stream;
 
 /** Checks a verdict's proof with the Java checker and with the browser's. */
-final class ReleasedCheckers {
+final class VerdictCheckers {
 
     private static final Path VERIFIER = Path.of("src/main/webapp/static/verifier.js");
 
-    private ReleasedCheckers() {}
+    private VerdictCheckers() {}
 
     /** Both must accept the answer about this item; returns its state. The browser's checker needs Node, so it runs where that is installed. */
     static String accept(Batch batch, int index) throws IOException, InterruptedException {
