@@ -50,7 +50,7 @@ class PrivateProductValuesListener implements DomainEventListener {
                         ProductValuesWithdrawnEvent.TYPE,
                         ProductValuesWithdrawnEvent.class,
                         withdrawn -> NotificationRecipients.roles(Role.BRAND_ADMIN)
-                                .get("product.values-withdrawn", withdrawn.product(), "/console/rules.xhtml"));
+                                .get("security.values-withdrawn", withdrawn.product(), "/console/rules.xhtml"));
     }
 
     @Override

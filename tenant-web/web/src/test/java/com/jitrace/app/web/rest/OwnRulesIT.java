@@ -465,7 +465,7 @@ class OwnRulesIT {
         assertThat(pumps.verdict(0).toString()).doesNotContain("test-bar");
         assertThat(FactCheckers.run(pumps.verdict(0))).isNotEmpty().allMatch(said -> said.startsWith("0 "));
         assertThat(ADMIN.get("products").text()).contains("4712");
-        assertThat(ADMIN.get("notices").text()).contains("product.values-withdrawn");
+        assertThat(ADMIN.get("notices").text()).contains("security.values-withdrawn");
     }
 
     private static String untestedNamed(String product) {
