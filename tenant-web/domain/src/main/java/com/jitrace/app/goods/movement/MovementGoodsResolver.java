@@ -132,6 +132,9 @@ class MovementGoodsResolver {
                 Optional.of(new MovementRefusal("", "capture.unknown-addressee"));
             case MovementAction.PackStep business
             when business.name().isEmpty() -> Optional.of(new MovementRefusal("", "packs.no-step"));
+            // only a brand's own steps store a result; a pack's step would take effect as if it had succeeded
+            case MovementAction.PackStep business
+            when business.failed() && !step.isOwnStep() -> Optional.of(new MovementRefusal("", "capture.step-failed"));
             case MovementAction.Release release ->
                 release.lot()
                         .filter(lot -> !LotRepository.isLabel(lot))

@@ -61,6 +61,15 @@ class LastTestCountsIT {
     }
 
     @Test
+    void aRejectedStepOfAPackIsAnErrorBecauseItWouldTakeEffect() {
+        Reply preview = BRAND.user
+                .csv("imports?act=step", "code,step,Status\n" + pumps.code(0) + ",parts.clear,rejected")
+                .expect(201);
+
+        assertThat(preview.rows("faults")).singleElement().asString().contains("STEP_FAILED");
+    }
+
+    @Test
     void testsOfLastMonthAreRecordedAndCountByTheirTimes() {
         int day = 24 * 60;
         upload(
