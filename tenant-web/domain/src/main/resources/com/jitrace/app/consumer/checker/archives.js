@@ -5,7 +5,7 @@ import { commitment, hex, leafHash, opening, parsed, sitePath, unhex } from './v
 
 export const { createHash } = await import('node:crypto');
 
-const DOSSIER_FILE = /^((genesis|succession|entries|records)\.json|checkpoint\.txt|documents\/[0-9a-f]{64})$/;
+const DOSSIER_FILE = /^((genesis|succession|entries|records)\.json|(checkpoint|summary)\.txt|documents\/[0-9a-f]{64})$/;
 
 /** Runs a check, and puts its place in front of a failure. */
 const checkAt = (place, work) => work().catch(error => Promise.reject(error.exitCode ? error : Error(`${place}: ${error.message}`)));
