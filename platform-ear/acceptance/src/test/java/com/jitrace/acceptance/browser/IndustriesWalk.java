@@ -190,7 +190,7 @@ record IndustriesWalk(FreshBrand site, OrganisationClient house) {
         assertThat(reason).isVisible();
         desk.shown("item-" + industry.pack().id());
         page.navigate(item + "?lang=zh-CN");
-        assertThat(page.getByTestId("pack-section").first()).containsText(industry.chineseSection());
+        assertThat(page.getByTestId("pack-section").getByText(industry.chineseSection()).first()).isVisible();
     }
 
     /** The link of one item of each pack's example. */

@@ -58,7 +58,15 @@ public record ProductRequest(
             Optional<String> link) {}
 
     public record MediaRequest(
-            @Schema(description = "From /media") String sha256, String title, String language) {}
+            @Schema(description = "From /media") String sha256,
+            String title,
+            String language,
+
+            @Schema(description = "Not used, so that an answer can be sent back")
+            Optional<JsonValue> mediaType,
+
+            @Schema(description = "Not used, so that an answer can be sent back")
+            Optional<JsonValue> bytes) {}
 
     public record TranslationRequest(
             @Schema(description = "A tag like fr, pt-BR or zh-CN")
