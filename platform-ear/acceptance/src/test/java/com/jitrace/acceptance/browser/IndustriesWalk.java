@@ -190,7 +190,10 @@ record IndustriesWalk(FreshBrand site, OrganisationClient house) {
         assertThat(reason).isVisible();
         desk.shown("item-" + industry.pack().id());
         page.navigate(item + "?lang=zh-CN");
-        assertThat(page.getByTestId("pack-section").getByText(industry.chineseSection()).first()).isVisible();
+        assertThat(page.getByTestId("pack-section")
+                        .getByText(industry.chineseSection())
+                        .first())
+                .isVisible();
     }
 
     /** The link of one item of each pack's example. */

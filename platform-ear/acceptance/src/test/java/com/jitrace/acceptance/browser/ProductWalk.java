@@ -125,7 +125,9 @@ final class ProductWalk {
         assertThat(brand.page().getByTestId("reopened")).containsText("This is version 2.");
         brand.click("save-product").isTold("the new version");
         office.program.settle();
-        assertThat(office.check(item + "?lang=zh-CN")).contains("How to serve it").doesNotContain("贺兰红");
+        assertThat(office.check(item + "?lang=zh-CN"))
+                .contains("How to serve it")
+                .doesNotContain("贺兰红");
     }
 
     void previewWords() {

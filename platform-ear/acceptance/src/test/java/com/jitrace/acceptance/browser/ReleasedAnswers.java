@@ -77,7 +77,8 @@ record ReleasedAnswers(Caller anybody, JsonObject contents) {
             rows.asList()
                     .removeIf(row -> row instanceof JsonObject fields
                             && fields.get("kind") instanceof JsonPrimitive kind
-                            && kind.getAsString().matches("alert\\.raised|part\\.ready|security\\.values-withdrawn|licence\\..*"));
+                            && kind.getAsString()
+                                    .matches("alert\\.raised|part\\.ready|security\\.values-withdrawn|licence\\..*"));
         }
         return answer;
     }

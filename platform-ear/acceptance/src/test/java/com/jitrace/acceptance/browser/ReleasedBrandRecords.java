@@ -47,7 +47,9 @@ record ReleasedBrandRecords(Caller anybody, Caller brand, JsonObject owners) {
         String note = text(fields.getAsJsonObject("notOnThePage"), "x.cellar-note");
         assertThat(brand.json("/api/v1/products/" + text(fields, "product")).toString())
                 .contains(note);
-        assertThat(anybody.get(text(fields, "item") + "?format=json").body()).contains("x.serve-at").doesNotContain(note);
+        assertThat(anybody.get(text(fields, "item") + "?format=json").body())
+                .contains("x.serve-at")
+                .doesNotContain(note);
         String shown = text(fields.getAsJsonObject("onThePage"), "x.serve-at");
         assertThat(anybody.get(text(fields, "item")).body())
                 .contains(">" + shown)

@@ -1,19 +1,19 @@
 package com.jitrace.acceptance.browser;
 
-import com.jitrace.chain.merkle.Hash;
-import java.nio.charset.StandardCharsets;
 import static com.jitrace.acceptance.browser.Release.rows;
 import static com.jitrace.acceptance.browser.Release.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.jitrace.chain.merkle.Hash;
 import com.jitrace.launcher.database.DatabaseAdminAccess;
 import com.jitrace.launcher.database.EmbeddedDatabase;
 import com.jitrace.launcher.database.JdbcStatements;
 import com.jitrace.launcher.database.RunningDatabase;
 import com.jitrace.launcher.home.DataFolder;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 /** The things that release a257c130 stored under the names of other things: opened items, refill alerts, a chat and a hidden code's design. */
 record ReleasedNames(JsonObject owners) {
     /** The sheet of the product with own fields, without those that are not shown. */
-    private static final String PUBLIC_SHEET = "{\"attributes\":{\"x.serve-at\":\"8\"},\"description\":\"\",\"name\":\"Crémant du Moulin Rosé\"}";
+    private static final String PUBLIC_SHEET =
+            "{\"attributes\":{\"x.serve-at\":\"8\"},\"description\":\"\",\"name\":\"Crémant du Moulin Rosé\"}";
 
     /** Changes the recorded answers, also those about the owners' items, as the changelog's upgrade steps say. */
     void renameIn(JsonObject contents) {
@@ -47,14 +48,22 @@ record ReleasedNames(JsonObject owners) {
                         ? list.getValue().getAsJsonArray().asList().stream()
                         : Stream.of(list.getValue()))
                 .map(JsonElement::getAsJsonObject)
-                .filter(product -> text(product, "id").equals(text(owners.getAsJsonObject("fieldsNotShown"), "product")))
-                .forEach(product -> product.addProperty("sheetHash", Hash.over(PUBLIC_SHEET.getBytes(StandardCharsets.UTF_8)).hex()));
+                .filter(product ->
+                        text(product, "id").equals(text(owners.getAsJsonObject("fieldsNotShown"), "product")))
+                .forEach(product -> product.addProperty(
+                        "sheetHash",
+                        Hash.over(PUBLIC_SHEET.getBytes(StandardCharsets.UTF_8)).hex()));
     }
 
     /** The upgrade publishes a fifth version, whose commitment has a random salt. */
     private static void nameProductsByGtin(JsonObject rules) {
-        rows(rules, "rules").forEach(rule -> rule.addProperty("sentence", text(rule, "sentence")
-                .replaceFirst("product’s (GTIN|name) is .*? and", "product is Crémant du Moulin Rosé (09506000134611) and")));
+        rows(rules, "rules")
+                .forEach(rule -> rule.addProperty(
+                        "sentence",
+                        text(rule, "sentence")
+                                .replaceFirst(
+                                        "product’s (GTIN|name) is .*? and",
+                                        "product is Crémant du Moulin Rosé (09506000134611) and")));
         JsonObject fifth = new JsonObject();
         fifth.addProperty("version", 5);
         fifth.addProperty("state", "APPLIED");
