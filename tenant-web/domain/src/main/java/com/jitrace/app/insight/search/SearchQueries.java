@@ -86,6 +86,7 @@ public class SearchQueries {
                         orders(text),
                         despatches(text.text()),
                         lots(text.text()),
+                        makersLots(text.text()),
                         products(text.text()),
                         partners(text.text()),
                         reports(text.text()))
@@ -178,6 +179,15 @@ public class SearchQueries {
                         "SELECT l.id, l.label AS name, p.name AS detail, FALSE AS is_exact FROM production_lot l JOIN product p ON p.id = l.product_id"
                                 + " WHERE LOWER(l.label) LIKE LOWER(?) ORDER BY l.created_at DESC",
                         Sql.containing(text)));
+    }
+
+    /** The lots in the makers' records of parts, by their whole number or that of their heat. An own lot with the same number does not hide them. */
+    private List<SearchMatch> makersLots(String text) {
+        return rows(SearchMatch.Kind.LOT, Sql.of("""
+                SELECT CONCAT('lot:', l.item) AS id, l.lot AS name, CONCAT_WS(' · ', p.name, m.name) AS detail, FALSE AS is_exact
+                FROM (SELECT author_party, product_id, lot, MIN(CONCAT(ref, '/', first_index)) AS item FROM part_record
+                  WHERE lot = ? OR heat = ? GROUP BY author_party, product_id, lot) l
+                LEFT JOIN product p ON p.id = l.product_id LEFT JOIN partner m ON m.party_id = l.author_party ORDER BY l.lot, l.item""", text, text));
     }
 
     /** A brand finds its own products, a partner those that it has or had. */

@@ -36,8 +36,11 @@ public sealed interface AttachmentSubject {
             number = LotRepository.tidy(number).toUpperCase(Locale.ROOT);
         }
 
-        /** The record of several pieces may have their lot's number as its serial. */
+        /** A record without a heat has it as its lot, and the record of several pieces may have it as its serial. */
         static Heat of(StoredPartRecord record) {
+            if (!record.heat().isEmpty()) {
+                return new Heat(record.authorParty(), record.heat());
+            }
             return new Heat(
                     record.authorParty(),
                     record.lot().isEmpty() && record.last() > record.first() ? record.serial() : record.lot());

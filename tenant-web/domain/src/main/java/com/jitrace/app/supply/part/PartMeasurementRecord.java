@@ -24,6 +24,7 @@ import java.util.regex.Pattern;
  * @param specification hash of the specification's version, 64 hex digits
  * @param serial the maker's own number of the piece or of the lot, up to 80 characters, may be ""
  * @param lot the maker's number of the lot that the piece belongs to, up to 80 characters, may be ""
+ * @param heat the heat that this lot was made from, up to 80 characters; "" if it is unknown or is the lot itself
  * @param certificate SHA-256 of the certificate of conformity, or ""
  */
 public record PartMeasurementRecord(
@@ -32,6 +33,7 @@ public record PartMeasurementRecord(
         String specification,
         String serial,
         String lot,
+        String heat,
         String certificate,
         MeasuredValues measured) {
     public static final int SERIAL_CHARACTERS_MAX = 80;
@@ -74,9 +76,24 @@ public record PartMeasurementRecord(
         if (lot.length() > SERIAL_CHARACTERS_MAX) {
             throw new IllegalArgumentException("a lot has up to " + SERIAL_CHARACTERS_MAX + " characters: " + lot);
         }
+        if (heat.length() > SERIAL_CHARACTERS_MAX) {
+            throw new IllegalArgumentException("a heat has up to " + SERIAL_CHARACTERS_MAX + " characters: " + heat);
+        }
         if (!certificate.isEmpty() && !SpecificationDocument.isHash(certificate)) {
             throw new IllegalArgumentException("a certificate is named by its SHA-256: " + certificate);
         }
+    }
+
+    /** A record without a heat. */
+    public PartMeasurementRecord(
+            String subject,
+            String product,
+            String specification,
+            String serial,
+            String lot,
+            String certificate,
+            MeasuredValues measured) {
+        this(subject, product, specification, serial, lot, "", certificate, measured);
     }
 
     /** The five symbols that identify the items' batch. */
@@ -97,7 +114,19 @@ public record PartMeasurementRecord(
     /** The same record for other items. */
     public PartMeasurementRecord about(String ref, int first, int last) {
         return new PartMeasurementRecord(
-                ref + "/" + IndexRanges.of(first, last), product, specification, serial, lot, certificate, measured);
+                ref + "/" + IndexRanges.of(first, last),
+                product,
+                specification,
+                serial,
+                lot,
+                heat,
+                certificate,
+                measured);
+    }
+
+    /** The same record with the heat of its lot. */
+    public PartMeasurementRecord fromHeat(String number) {
+        return new PartMeasurementRecord(subject, product, specification, serial, lot, number, certificate, measured);
     }
 
     private String[] places() {
@@ -132,6 +161,7 @@ public record PartMeasurementRecord(
             }
         }
         CanonicalJson content = further.with("certificate", certificate)
+                .withText("heat", Optional.of(heat).filter(text -> !text.isEmpty()))
                 .withText("lot", Optional.of(lot).filter(text -> !text.isEmpty()))
                 .with("product", product)
                 .with("serial", serial)
@@ -184,6 +214,7 @@ public record PartMeasurementRecord(
                 content.text("specification"),
                 content.text("serial"),
                 content.optionalText("lot").orElse(""),
+                content.optionalText("heat").orElse(""),
                 content.text("certificate"),
                 new MeasuredValues(values));
         return new Read(record, sealed);

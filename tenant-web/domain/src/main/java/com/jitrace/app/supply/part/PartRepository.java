@@ -119,15 +119,16 @@ public class PartRepository {
                 ? List.of()
                 : session
                         .createQuery(
-                                "from StoredPartRecord r where r.serial = :serial or r.lot = :serial order by r.ref, r.firstIndex",
+                                "from StoredPartRecord r where r.serial = :serial or r.lot = :serial or r.heat = :serial order by r.ref, r.firstIndex",
                                 StoredPartRecord.class)
                         .setParameter("serial", serial)
                         .setReadOnly(true)
                         .list()
                         .stream()
                         // the database ignores upper and lower case and trailing blanks when it compares
-                        .filter(record ->
-                                record.serial().equals(serial) || record.lot().equals(serial))
+                        .filter(record -> record.serial().equals(serial)
+                                || record.lot().equals(serial)
+                                || record.heat().equals(serial))
                         .toList();
     }
 

@@ -23,6 +23,7 @@ public class StoredPartRecord {
     private String authorParty;
     private String serial;
     private String lot;
+    private String heat;
     private byte[] salt;
     private String content;
     private long outboxId;
@@ -46,6 +47,7 @@ public class StoredPartRecord {
         this.authorParty = authorParty;
         this.serial = record.serial();
         this.lot = record.lot();
+        this.heat = record.heat();
         this.salt = committed.opening().salt();
         this.content = committed.content().toString();
         this.outboxId = outboxId;
@@ -64,6 +66,7 @@ public class StoredPartRecord {
         copy.authorParty = authorParty;
         copy.serial = serial;
         copy.lot = lot;
+        copy.heat = heat;
         copy.salt = salt.clone();
         copy.content = content;
         copy.writtenAt = writtenAt;
@@ -121,6 +124,11 @@ public class StoredPartRecord {
     /** The maker's number of the lot, or "". */
     public String lot() {
         return lot;
+    }
+
+    /** The heat that its lot was made from, or "". */
+    public String heat() {
+        return heat;
     }
 
     /** Row of this organisation's outbox; 0 when another organisation wrote the record. */

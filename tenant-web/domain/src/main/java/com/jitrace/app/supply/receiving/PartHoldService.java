@@ -36,7 +36,12 @@ public class PartHoldService {
     /** What came of a request for a hold. */
     public sealed interface Outcome {}
 
-    public record Placed(String id) implements Outcome {}
+    public record Placed(List<String> ids) implements Outcome {
+        /** That of the first target. */
+        public String id() {
+            return ids.getFirst();
+        }
+    }
 
     /** The target or the reason has a wrong form. */
     public record Malformed() implements Outcome {}
@@ -85,21 +90,31 @@ public class PartHoldService {
     /** Holds goods back, unless the target names none. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
     public Outcome hold(PartHold.Target target, String reason) {
+        return hold(List.of(target), reason);
+    }
+
+    /** Places a hold for each of at least one target, or none at all. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
+    public Outcome hold(List<PartHold.Target> targets, String reason) {
         SignedInUser who = user.required();
-        boolean lot = target.scope().equals(PartHold.LOT) && target.target().matches("[0-9a-f]{32}");
-        boolean items = target.scope().equals(PartHold.ITEMS)
-                && target.target().matches("[0-9A-Z]{5}")
-                && target.first() >= 0
-                && target.last() >= target.first();
-        if (!(lot || items) || reason.isBlank() || reason.length() > REASON_CHARACTERS_MAX) {
+        if (!targets.stream().allMatch(PartHoldService::isWellFormed)
+                || reason.isBlank()
+                || reason.length() > REASON_CHARACTERS_MAX) {
             return new Malformed();
         }
         return databases.inTransaction(
                 who.organisation(),
-                () -> whyEmpty(target)
+                () -> targets.stream()
+                        .flatMap(target -> whyEmpty(target).stream())
+                        .findFirst()
                         .<Outcome>map(NoGoods::new)
-                        .orElseGet(() ->
-                                new Placed(hold(who, List.of(target), reason).getFirst())));
+                        .orElseGet(() -> new Placed(hold(who, targets, reason))));
+    }
+
+    private static boolean isWellFormed(PartHold.Target target) {
+        return target.scope().equals(PartHold.LOT)
+                ? target.target().matches("[0-9a-f]{32}")
+                : target.target().matches("[0-9A-Z]{5}") && target.first() >= 0 && target.last() >= target.first();
     }
 
     private Optional<String> whyEmpty(PartHold.Target target) {

@@ -114,7 +114,7 @@ final class PartRecordCheck {
     }
 
     /** People find parts by typing these numbers, and type no line break, tab or no-break space. */
-    private static String plain(String number) {
+    static String plain(String number) {
         return OTHER_BLANKS.matcher(number).replaceAll(" ");
     }
 

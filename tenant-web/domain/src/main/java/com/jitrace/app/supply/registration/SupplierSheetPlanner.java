@@ -118,6 +118,7 @@ class SupplierSheetPlanner {
     private static ImportRowChange describe(SupplierSheetRow row) {
         return ImportRowChange.of(name(row))
                 .with(SupplierSheetColumns.LOT, row.record().lot())
+                .with(SupplierSheetColumns.HEAT, row.record().heat())
                 .with(SupplierSheetColumns.QUANTITY, row.pieces() == 1 ? "" : String.valueOf(row.pieces()))
                 .with(SupplierSheetColumns.CERTIFICATE, row.fileName())
                 .withAll(Map.of(), PartRecordImporter.shown(row.record().measured()));

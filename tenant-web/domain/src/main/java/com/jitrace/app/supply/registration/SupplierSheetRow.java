@@ -20,13 +20,13 @@ record SupplierSheetRow(
         String fileName,
         boolean deviates) {
     /** What tells a supplier's parts of one part number apart. */
-    record Key(String serial, String lot) {
+    record Key(String serial, String lot, String heat) {
         static Key of(StoredPartRecord stored) {
-            return new Key(stored.serial(), stored.lot());
+            return new Key(stored.serial(), stored.lot(), stored.heat());
         }
     }
 
     Key key() {
-        return new Key(record.serial(), record.lot());
+        return new Key(record.serial(), record.lot(), record.heat());
     }
 }

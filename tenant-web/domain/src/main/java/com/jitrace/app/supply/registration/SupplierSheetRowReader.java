@@ -4,11 +4,11 @@ import com.jitrace.app.goods.adoption.SupplierLabelAdopter;
 import com.jitrace.app.goods.media.UploadedZip;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
+import com.jitrace.app.supply.part.PartMeasurementRecord;
 import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.table.DecimalMark;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.MappedTable.FieldRow;
-import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.text.NumberParser;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -68,24 +68,30 @@ record SupplierSheetRowReader(ImportFileCheck check, SupplierSheetTarget target,
                         !PartRecordFaultCode.isDeviation(fault) || PartRecordFaultCode.WRONG_UNIT.isCodeOf(fault))
                 .forEach(check::fault);
         int pieces = pieces(row);
+        String heat = heatBesideLot(row);
         return result.record()
                 .map(record -> new SupplierSheetRow(
                         row.line(),
-                        record,
+                        record.fromHeat(heat),
                         pieces,
                         mark,
                         certificate.name(),
                         !result.faults().isEmpty()));
     }
 
-    /** A record has one lot, and certificates name the heat. */
-    private String lot(FieldRow row) {
+    /** A sheet without lots has the heat as the lot. */
+    private static String lot(FieldRow row) {
         String lot = row.text(SupplierSheetColumns.LOT);
-        String heat = row.text(SupplierSheetColumns.HEAT);
-        if (!lot.isEmpty() && !heat.isEmpty()) {
-            check.noteOnce(LocalisableMessage.of("sheet.heat-as-lot"));
+        return lot.isEmpty() ? row.text(SupplierSheetColumns.HEAT) : lot;
+    }
+
+    private String heatBesideLot(FieldRow row) {
+        String heat = row.text(SupplierSheetColumns.LOT).isEmpty() ? "" : row.text(SupplierSheetColumns.HEAT);
+        if (heat.length() > PartMeasurementRecord.SERIAL_CHARACTERS_MAX) {
+            check.fault(PartRecordFaultCode.SERIAL_LONG.fault(row.line(), SupplierSheetColumns.HEAT, heat, ""));
+            return "";
         }
-        return heat.isEmpty() ? lot : heat;
+        return PartRecordCheck.plain(heat);
     }
 
     private UploadedZip.Found certificate(FieldRow row) {

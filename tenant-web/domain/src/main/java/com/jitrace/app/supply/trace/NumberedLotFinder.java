@@ -85,7 +85,7 @@ class NumberedLotFinder {
         return lots.size() <= 1 || lots.stream().noneMatch(Lot::counted);
     }
 
-    /** The lots with this number, id or {@linkplain Lot#reference reference}, and the parts with this serial in their makers' records. */
+    /** The lots with this number, heat, id or {@linkplain Lot#reference reference}, and the parts with this serial in their makers' records. */
     List<Lot> find(String text) {
         Matcher item = LOT_OF_ITEM.matcher(text);
         if (item.matches()) {
@@ -137,7 +137,7 @@ class NumberedLotFinder {
     }
 
     private static List<String> lotKey(StoredPartRecord record) {
-        return List.of(record.authorParty(), record.productId());
+        return List.of(record.authorParty(), record.productId(), record.lot());
     }
 
     private List<Lot> recorded(List<StoredPartRecord> records) {

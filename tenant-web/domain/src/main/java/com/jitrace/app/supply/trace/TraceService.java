@@ -83,6 +83,11 @@ public class TraceService {
         return origins.find(user.required().organisation(), typed);
     }
 
+    /** Each lot that a number, id or {@linkplain #choices choice} means; none if it fits no lot, or needs a choice. */
+    public List<TraceOrigin> findLots(String typed) {
+        return origins.lots(user.required().organisation(), typed);
+    }
+
     /** The meanings of a number for which {@link #find} is empty because it fits several lots; otherwise none. */
     public List<LotChoice> choices(String typed) {
         SignedInUser who = user.required();

@@ -63,6 +63,18 @@ class TraceStartResolver {
                         .or(() -> lotOrRange(text)));
     }
 
+    /** Each lot that a number, id or choice means; none if it fits no lot, or needs a choice. */
+    List<TraceOrigin> lots(OrganisationId self, String typed) {
+        boolean all = typed.trim().startsWith(NumberedLotFinder.ALL);
+        String text = typed.trim().substring(all ? NumberedLotFinder.ALL.length() : 0);
+        List<NumberedLotFinder.Lot> lots = databases.inTransaction(self, () -> numberedLotFinder.find(text));
+        return !all && NumberedLotFinder.areAmbiguous(lots)
+                ? List.of()
+                : lots.stream()
+                        .flatMap(lot -> joined(text, List.of(lot)).stream())
+                        .toList();
+    }
+
     /** The lots among which the user must choose; empty if the text fits at most one maker's. */
     List<NumberedLotFinder.Lot> ambiguousLots(OrganisationId self, String typed) {
         List<NumberedLotFinder.Lot> lots = databases.inTransaction(self, () -> numberedLotFinder.find(typed.trim()));

@@ -80,6 +80,7 @@ class AuditorTest {
                         "periods",
                         "hidesTerritories",
                         "retainsGoods",
+                        "findLots",
                         "partners",
                         "leaders",
                         "days",

@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.tenancy.UnfinishedWorkTracker;
 import com.jitrace.app.supply.receiving.GateReturnService;
 import com.jitrace.app.supply.receiving.PartsAwaitingRecordsService;
 import com.jitrace.app.supply.trace.HeldPartService;
+import com.jitrace.app.supply.trace.TraceService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -65,6 +66,21 @@ class SupplierSheetsIT {
                 .isEqualTo(
                         "{\"entered\":\"CUSTOMER\",\"label\":\"A-1\",\"maker\":\"F\",\"serial\":\"A-1\",\"supplier\":\"F\"}"
                                 .replace("\"F\"", '"' + foundry.name() + '"'));
+    }
+
+    @Test
+    void aSheetKeepsLotAndHeatAndOneHeatFeedsSeveralLots() {
+        TestFoundry foundry = TestFoundry.listed(BRAND, false, "PIECE");
+        foundry.send("批号,炉号,数量,wall", "LA7,HX9,2,12", "LB7,HX9,3,12", "LC7,HY9,4,12")
+                .expect(200);
+        APPLICATION.settleAndPublish();
+
+        assertThat(Stream.of("LA7", "LB7", "HX9", "HY9")
+                        .map(number -> BRAND.organisation.as(
+                                Role.BRAND_USER,
+                                () -> APPLICATION.the(TraceService.class).find(number)))
+                        .map(origin -> origin.orElseThrow().count()))
+                .containsExactly(2L, 3L, 5L, 4L);
     }
 
     @Test

@@ -15,12 +15,17 @@ public final class UnnamedGoodsResponses {
 
     /** 422 with the choices if the text fits several lots, and otherwise 404. */
     public static WebApplicationException of(List<LotChoice> choices) {
+        return of("of", choices);
+    }
+
+    /** The same for the request's field with this name. */
+    public static WebApplicationException of(String field, List<LotChoice> choices) {
         return choices.isEmpty()
                 ? RequestValidation.notFound()
                 : new WebApplicationException(RestResponses.refused(
                         "SEVERAL_LOTS",
                         "The number fits several lots",
                         List.of(RestResponses.Fault.of(
-                                "of", "trace.several-lots", LotChoice.listed(choices, Texts.in(Language.ENGLISH))))));
+                                field, "trace.several-lots", LotChoice.listed(choices, Texts.in(Language.ENGLISH))))));
     }
 }

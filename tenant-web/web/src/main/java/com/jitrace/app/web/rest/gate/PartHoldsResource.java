@@ -5,10 +5,14 @@ import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.receiving.PartHoldService;
+import com.jitrace.app.supply.trace.LotChoice;
+import com.jitrace.app.supply.trace.TraceOrigin;
+import com.jitrace.app.supply.trace.TraceService;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RequestWithAlternatives;
 import com.jitrace.app.web.rest.RestResponses;
+import com.jitrace.app.web.rest.assembly.UnnamedGoodsResponses;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -23,6 +27,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
@@ -36,7 +41,10 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
 public class PartHoldsResource {
     public record HoldRequest(
-            @Schema(description = "The id of a lot") Optional<String> lot,
+            @Schema(
+                    description =
+                            "The id or number of a lot, a heat's number, or a choice from the refusal SEVERAL_LOTS")
+            Optional<String> lot,
 
             @Schema(description = "Without lot: a batch, with first and last")
             Optional<String> batch,
@@ -52,16 +60,20 @@ public class PartHoldsResource {
             return sent.contains("lot") ? Set.of("batch", "first", "last") : Set.of();
         }
 
-        PartHold.Target target() {
-            return lot.map(PartHold.Target::ofLot)
-                    .orElseGet(() -> PartHold.Target.ofItems(
-                            RequestValidation.text(batch, "batch"),
-                            RequestValidation.whole(first, "first"),
-                            RequestValidation.whole(last, "last")));
+        PartHold.Target items() {
+            return PartHold.Target.ofItems(
+                    RequestValidation.text(batch, "batch"),
+                    RequestValidation.whole(first, "first"),
+                    RequestValidation.whole(last, "last"));
         }
     }
 
-    public record PlacedHold(@Schema(description = "Its id") String hold) {}
+    public record PlacedHold(
+            @Schema(description = "Its id, or the first of several")
+            String hold,
+
+            @Schema(description = "All ids: a number can mean several lots or ranges of items")
+            List<String> holds) {}
 
     public record HoldAnswer(
             String id,
@@ -97,6 +109,9 @@ public class PartHoldsResource {
     @Inject
     private PartHoldService partHoldService;
 
+    @Inject
+    private TraceService traceService;
+
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     @Operation(operationId = "listHolds", summary = "List held parts")
@@ -110,17 +125,42 @@ public class PartHoldsResource {
     @Operation(operationId = "placeHold", summary = "Hold a lot or items")
     @APIResponseSchema(value = PlacedHold.class, responseCode = "200")
     public Response hold(HoldRequest request) {
-        return switch (partHoldService.hold(request.target(), request.reason())) {
+        List<PartHold.Target> targets = request.lot().map(this::targets).orElseGet(() -> List.of(request.items()));
+        PartHoldService.Outcome outcome = targets.isEmpty()
+                ? new PartHoldService.NoGoods("hold.unknown-lot")
+                : partHoldService.hold(targets, request.reason());
+        return switch (outcome) {
             case PartHoldService.Placed placed ->
-                Response.ok(new PlacedHold(placed.id())).build();
+                Response.ok(new PlacedHold(placed.id(), placed.ids())).build();
             case PartHoldService.NoGoods none ->
                 RestResponses.refused("NO_GOODS", "Nothing was held", List.of(RestResponses.Fault.of("", none.code())));
             case PartHoldService.Malformed malformed ->
                 throw RequestValidation.refuse(
                         "HOLD",
-                        "A hold names the id of a lot, or items of a batch, and has a reason of 1 to "
+                        "A hold names a lot, or items of a batch, and has a reason of 1 to "
                                 + PartHoldService.REASON_CHARACTERS_MAX + " characters.");
         };
+    }
+
+    /** A lot on the chain is held as a whole, also with goods that join it later. One that only its maker's records name is held by its items. */
+    private List<PartHold.Target> targets(String lot) {
+        if (lot.matches("[0-9a-f]{32}")) {
+            return List.of(PartHold.Target.ofLot(lot));
+        }
+        List<TraceOrigin> lots = traceService.findLots(lot);
+        List<LotChoice> choices = lots.isEmpty() ? traceService.choices(lot) : List.of();
+        if (!choices.isEmpty()) {
+            throw UnnamedGoodsResponses.of("lot", choices);
+        }
+        return lots.stream()
+                .flatMap(one -> one.lot().isEmpty()
+                        ? one.items().stream()
+                                .map(some -> PartHold.Target.ofItems(
+                                        some.ref(),
+                                        some.span().first(),
+                                        some.span().last()))
+                        : Stream.of(PartHold.Target.ofLot(one.lot())))
+                .toList();
     }
 
     @POST

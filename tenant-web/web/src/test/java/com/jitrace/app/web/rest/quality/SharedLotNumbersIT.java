@@ -2,6 +2,9 @@ package com.jitrace.app.web.rest.quality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.insight.search.SearchMatch;
+import com.jitrace.app.insight.search.SearchQueries;
+import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.rest.TestSupply;
 import com.jitrace.app.web.testing.Batch;
@@ -57,6 +60,32 @@ class SharedLotNumbersIT {
                 .forEach(BRAND::approve);
         assertThat(List.of(motors.state(0), shafts.state(3), chargers.state(0)))
                 .containsExactly("RECALLED", "RECALLED", "OPEN");
+    }
+
+    @Test
+    void searchAndHoldsTellAnOwnLotFromASuppliers() {
+        Batch chargers = BRAND.issued(BRAND.product("Charger"), 3);
+        BRAND.user.record("releases", chargers.all().and("lot", number));
+
+        assertThat(BRAND.organisation.as(
+                        Role.BRAND_USER,
+                        () -> APPLICATION.the(SearchQueries.class).find(number)))
+                .filteredOn(match -> match.kind() == SearchMatch.Kind.LOT)
+                .hasSize(2)
+                .anyMatch(match -> match.id().equals("lot:" + shafts.ref() + "/0")
+                        && match.detail().contains("Forge"));
+        assertThat(BRAND.user.post("holds", hold(number)).faults()).containsExactly("trace.several-lots");
+        assertThat(BRAND.user.post("holds", hold(number + "X")).faults()).containsExactly("hold.unknown-lot");
+
+        BRAND.user.post("holds", hold("lot:" + shafts.ref() + "/0")).expect(200);
+        assertThat(shafts.verdict(3).toString()).contains("status.held");
+        assertThat(chargers.verdict(0).toString()).doesNotContain("status.held");
+        BRAND.user.post("holds", hold("all:" + number)).expect(200);
+        assertThat(chargers.verdict(0).toString()).contains("status.held");
+    }
+
+    private static Body hold(String lot) {
+        return Body.of("lot", lot).and("reason", "Cracks");
     }
 
     @Test
