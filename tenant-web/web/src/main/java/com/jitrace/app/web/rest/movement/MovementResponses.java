@@ -1,8 +1,10 @@
 package com.jitrace.app.web.rest.movement;
 
+import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.RefusedItemInputLookupService;
+import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
 import jakarta.enterprise.context.Dependent;
@@ -16,18 +18,33 @@ import java.util.Optional;
 @Dependent
 class MovementResponses {
     private final RefusedItemInputLookupService refusedItemInputLookupService;
+    private final GoodsNameQueries goodsNameQueries;
 
     @Inject
-    MovementResponses(RefusedItemInputLookupService refusedItemInputLookupService) {
+    MovementResponses(RefusedItemInputLookupService refusedItemInputLookupService, GoodsNameQueries goodsNameQueries) {
+        this.goodsNameQueries = goodsNameQueries;
         this.refusedItemInputLookupService = refusedItemInputLookupService;
     }
 
-    Response of(RecordingResult outcome, Optional<List<String>> codes, ResponseLanguage language) {
+    Response of(RecordingResult result, Optional<List<String>> codes, ResponseLanguage language) {
+        RecordingResult outcome = result instanceof RecordingResult.NotRecorded(List<MovementRefusal> refusals)
+                ? new RecordingResult.NotRecorded(
+                        refusals.stream().map(this::withPartyName).toList())
+                : result;
         return RestResponses.recorded(
                 outcome,
                 language.chosen(),
                 outcome instanceof RecordingResult.NotRecorded refused && codes.isPresent()
                         ? refusedItemInputLookupService.among(new GoodsSelection.Codes(codes.get()), refused.refusals())
                         : Map.of());
+    }
+
+    /** A party whose name the caller may not know keeps its id. */
+    private MovementRefusal withPartyName(MovementRefusal refusal) {
+        return refusal.blocked()
+                .filter(one -> one.why().namesParty())
+                .flatMap(one -> goodsNameQueries.party(one.other()).map(one::about))
+                .map(named -> named.refusal().withSubject(refusal.subject()))
+                .orElse(refusal);
     }
 }
