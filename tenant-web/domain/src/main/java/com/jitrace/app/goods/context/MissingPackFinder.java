@@ -4,6 +4,7 @@ import com.jitrace.app.extension.BrandPackSettings;
 import com.jitrace.app.extension.EnabledPackCache;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.document.StepPackValuesDocument;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.JourneyGrouper;
@@ -29,13 +30,16 @@ public class MissingPackFinder {
     private final PackContextCache packContextCache;
     private final JourneyGrouper journeyGrouper;
     private final CommitmentOpeningRepository commitmentOpeningRepository;
+    private final ItemEventRepository itemEventRepository;
 
     @Inject
     MissingPackFinder(
             EnabledPackCache enabledPackCache,
             PackContextCache packContextCache,
             JourneyGrouper journeyGrouper,
-            CommitmentOpeningRepository commitmentOpeningRepository) {
+            CommitmentOpeningRepository commitmentOpeningRepository,
+            ItemEventRepository itemEventRepository) {
+        this.itemEventRepository = itemEventRepository;
         this.enabledPackCache = enabledPackCache;
         this.packContextCache = packContextCache;
         this.journeyGrouper = journeyGrouper;
@@ -58,6 +62,9 @@ public class MissingPackFinder {
     }
 
     private List<ItemStateRun.Span> withSteps(String prefix, String ref, List<ItemStateRun.Span> spans) {
+        if (!itemEventRepository.hasBusinessSteps(ref)) {
+            return List.of();
+        }
         Map<String, Boolean> isOfPack = new HashMap<>();
         return journeyGrouper.of(ref, spans, Set.of()).stream()
                 .filter(journey -> journey.events().stream()

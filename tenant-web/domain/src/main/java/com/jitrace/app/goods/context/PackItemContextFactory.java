@@ -15,6 +15,7 @@ import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.readmodel.CertifiedRecall;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -55,6 +56,7 @@ public class PackItemContextFactory {
     private final CommitmentOpeningRepository commitmentOpeningRepository;
     private final JourneyGrouper journeyGrouper;
     private final UnitRepository unitRepository;
+    private final ItemEventRepository itemEventRepository;
 
     @Inject
     PackItemContextFactory(
@@ -65,7 +67,9 @@ public class PackItemContextFactory {
             PartnershipRepository partnershipRepository,
             CommitmentOpeningRepository commitmentOpeningRepository,
             JourneyGrouper journeyGrouper,
-            UnitRepository unitRepository) {
+            UnitRepository unitRepository,
+            ItemEventRepository itemEventRepository) {
+        this.itemEventRepository = itemEventRepository;
         this.enabledPackCache = enabledPackCache;
         this.packContextCache = packContextCache;
         this.partnerLookup = partnerLookup;
@@ -106,6 +110,11 @@ public class PackItemContextFactory {
                         retaining)
                 .map(batch -> batch.groups(journeyGrouper.of(ref, spans, batch.cuts())))
                 .orElse(List.of());
+    }
+
+    /** Whether {@link #of} may give any item of the batch to a pack. */
+    public boolean concerns(PackContextPurpose query, String ref, List<EnabledPack> retaining) {
+        return batch(query, ref, new ItemStateRun.Span(0, 0), retaining).isPresent();
     }
 
     /** The items of a step as they were right after it, with their present lot and recalls; without those for which it was corrected. */
@@ -232,17 +241,25 @@ public class PackItemContextFactory {
                 : packContextCache
                         .product(ref)
                         .map(product -> new OfBatch(
-                                query, ref, all, product, joined(concerned(query, brand, product), retaining)))
+                                query,
+                                ref,
+                                all,
+                                product,
+                                joined(query, ref, concerned(query, brand, product), retaining)))
                         .filter(batch -> !batch.enabled.isEmpty());
     }
 
-    private static List<EnabledPack> joined(List<EnabledPack> concerned, List<EnabledPack> retaining) {
+    private List<EnabledPack> joined(
+            PackContextPurpose query, String ref, List<EnabledPack> concerned, List<EnabledPack> retaining) {
         Set<String> ids = concerned.stream().map(one -> one.pack().id()).collect(Collectors.toSet());
-        return Stream.concat(
-                        concerned.stream(),
-                        retaining.stream()
-                                .filter(one -> !ids.contains(one.pack().id())))
-                .toList();
+        List<EnabledPack> further =
+                retaining.stream().filter(one -> !ids.contains(one.pack().id())).toList();
+        // a verdict has read its item's steps, and names retaining packs only if it has found a business step
+        boolean needless = further.isEmpty()
+                || (query.purpose() == PackContextPurpose.Purpose.RULES && !itemEventRepository.hasBusinessSteps(ref));
+        return needless
+                ? concerned
+                : Stream.concat(concerned.stream(), further.stream()).toList();
     }
 
     private static boolean hasStepOfItsPack(PackItemView item) {

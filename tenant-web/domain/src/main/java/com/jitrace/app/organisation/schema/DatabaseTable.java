@@ -47,6 +47,11 @@ public record DatabaseTable(
                 name, isInControlDatabase, isExported, Optional.of(name + QueryCache.OLD_ROWS), key, retentionPolicies);
     }
 
+    /** The same for a table of which only some rows are cached. Their writer names them to {@link QueryCache#invalidate(String)}. */
+    public DatabaseTable versionedInPart(String rows) {
+        return new DatabaseTable(name, isInControlDatabase, isExported, Optional.of(rows), key, retentionPolicies);
+    }
+
     /** Needed only if rows expire, and the primary key is not {@code id}. */
     public DatabaseTable withKey(String... columns) {
         return new DatabaseTable(

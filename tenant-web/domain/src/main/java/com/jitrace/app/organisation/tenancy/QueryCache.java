@@ -186,6 +186,11 @@ public class QueryCache {
         Transaction.noteChange(session, ANY_TABLE);
     }
 
+    /** The same for the queries that name these rows of a table, like {@code table:rows}. */
+    public void invalidate(String rows) {
+        Transaction.noteChange(session, rows);
+    }
+
     /** The query for the number of transactions that have changed a table of {@code table_version}, on any web node. */
     public static Sql versionOf(String table) {
         return Sql.of("SELECT version FROM table_version WHERE name = ?", table);

@@ -26,6 +26,7 @@ final class Transaction implements AutoCloseable {
             "\\s*(?:insert(?: ignore)? into|replace into|delete(?: \\w+)? from|update) (\\w+)(?: \\w+| force index \\(\\w+\\))??\\s*(?:\\(|$|\\b(?:set|where|values|select)\\b)",
             Pattern.CASE_INSENSITIVE);
 
+    private static final Pattern SOME_ROWS = Pattern.compile("\\w+:\\w+");
     private static final Pattern INSERT = Pattern.compile("\\s*insert\\b", Pattern.CASE_INSENSITIVE);
     private static final Pattern QUERY = Pattern.compile("[\\s(]*(select|with)\\b", Pattern.CASE_INSENSITIVE);
 
@@ -96,7 +97,9 @@ final class Transaction implements AutoCloseable {
     }
 
     private String inspect(String sql) {
-        if (!QUERY.matcher(sql).lookingAt()) {
+        if (SOME_ROWS.matcher(sql).matches()) {
+            changedTables.add(sql);
+        } else if (!QUERY.matcher(sql).lookingAt()) {
             Matcher change = CHANGE_OF_ONE_TABLE.matcher(sql);
             String table = change.lookingAt() ? change.group(1) : QueryCache.ANY_TABLE;
             changedTables.add(table);

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -13,6 +14,10 @@ import org.hibernate.Session;
 /** Reads and writes the steps of items without Hibernate, which would cost more than the database does for each sale and verdict. */
 @Dependent
 public class ItemEventRepository {
+    /** These rows are rare, so what is cached about them outlasts the blocks with other steps. */
+    static final String BUSINESS_STEPS = "rm_event:business";
+
+    private static final QueryCache.Query<Boolean> HAS_BUSINESS_STEPS = new QueryCache.Query<>(BUSINESS_STEPS);
     private static final String DETAILS = "act, author, to_party, entry, packed_in, via_unit, owner_key, from_party,"
             + " prior_status, prior_custodian, prior_addressee, prior_place, prior_region, prior_unit, prior_lot, captured_at, country, region, opening, height, block_time, doc";
     private static final String COLUMNS = "leaf_index, part, ref, first_index, last_index, " + DETAILS;
@@ -35,9 +40,11 @@ public class ItemEventRepository {
 
     private final Session session;
     private final BulkInsertRepository bulkInsertRepository;
+    private final QueryCache cache;
 
     @Inject
-    ItemEventRepository(Session session, BulkInsertRepository bulkInsertRepository) {
+    ItemEventRepository(Session session, BulkInsertRepository bulkInsertRepository, QueryCache cache) {
+        this.cache = cache;
         this.session = session;
         this.bulkInsertRepository = bulkInsertRepository;
     }
@@ -50,6 +57,24 @@ public class ItemEventRepository {
                 "INSERT INTO rm_event (leaf_index, ref, " + DETAILS + ", part, first_index, last_index, span_level)",
                 rows,
                 "");
+        if (events.stream().anyMatch(ItemJourneyStep::isBusinessStep)) {
+            cache.invalidate(BUSINESS_STEPS);
+        }
+    }
+
+    /** Whether any item of the batch has a business step; cached. */
+    public boolean hasBusinessSteps(String ref) {
+        return cache.get(
+                HAS_BUSINESS_STEPS, List.of(ref), () -> !businessSteps(ref, 1).isEmpty());
+    }
+
+    /** The items of a batch's first business steps; they may overlap. */
+    public List<ItemStateRun.Span> businessSteps(String ref, int rowsMax) {
+        return Sql.of(
+                        "SELECT first_index, last_index FROM rm_event FORCE INDEX (rm_event_act) WHERE ref = ? AND act = 'observe' AND doc <> '' ORDER BY first_index, last_index LIMIT ?",
+                        ref,
+                        rowsMax)
+                .list(session, row -> new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index")));
     }
 
     /** The steps of one item, oldest first. Each level of length is one range of the index, so the steps of other items are hardly read. */

@@ -15,7 +15,7 @@ class ReadModelTables implements TableOwner {
                 DatabaseTable.ofOrganisation("rm_authorisation").versioned(),
                 DatabaseTable.ofOrganisation("rm_batch").versioned(),
                 DatabaseTable.ofOrganisation("rm_cursor"),
-                DatabaseTable.ofOrganisation("rm_event"),
+                DatabaseTable.ofOrganisation("rm_event").versionedInPart(ItemEventRepository.BUSINESS_STEPS),
                 DatabaseTable.ofOrganisation("rm_holding").versioned(),
                 DatabaseTable.ofOrganisation("rm_licence"),
                 DatabaseTable.ofOrganisation("rm_lot").versioned(),

@@ -98,11 +98,7 @@ class PlannedGoodsReader {
         ItemValueMap<List<ProcessStep>> notFinal = own.filter(rules -> rules.uses(Fact.Scope.LAST))
                 .map(rules -> pending.of(self, share, rules, clock.instant()))
                 .orElseGet(() -> new ItemValueMap<>(List.of()));
-        Set<String> markets = movement.addressee().isEmpty()
-                ? Set.of()
-                : databases.readOnly(
-                        brand, () -> packItemContextFactory.markets(movement.addressee(), clock.instant()));
-        List<SimilarItemGroup> groups = new ArrayList<>();
+        List<SimilarItemGroup> stored = new ArrayList<>();
         items.forEach((key, some) -> {
             PackContextPurpose query = new PackContextPurpose(
                     PackContextPurpose.Purpose.RULES,
@@ -113,13 +109,19 @@ class PlannedGoodsReader {
                     key.lot());
             List<ItemStateRun.Span> spans =
                     ItemStateRun.Span.of(ItemListJoiner.joined(some.stream()).getFirst());
-            databases
-                    .readOnly(brand, () -> packItemContextFactory.of(query.withOwn(own), key.ref(), spans, retaining))
-                    .stream()
-                    .flatMap(group -> asked(group, notFinal, checkpoint(movement), markets))
-                    .forEach(group -> groups.addAll(planned.of(group)));
+            stored.addAll(databases.readOnly(
+                    brand, () -> packItemContextFactory.of(query.withOwn(own), key.ref(), spans, retaining)));
         });
-        return new Found(brandParty, groups);
+        Set<String> markets = movement.addressee().isEmpty() || stored.isEmpty()
+                ? Set.of()
+                : databases.readOnly(
+                        brand, () -> packItemContextFactory.markets(movement.addressee(), clock.instant()));
+        return new Found(
+                brandParty,
+                stored.stream()
+                        .flatMap(group -> asked(group, notFinal, checkpoint(movement), markets))
+                        .flatMap(group -> planned.of(group).stream())
+                        .toList());
     }
 
     private static Circumstances.Checkpoint checkpoint(Movement movement) {
