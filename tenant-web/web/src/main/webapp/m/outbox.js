@@ -1,4 +1,5 @@
-/* Scans of a shop or warehouse on their way: scanned → kept → sent → recorded, or refused, or registered by the buyer first.
+/* Scans of a shop or warehouse on their way: scanned → kept → sent → recorded, or refused, or registered by the buyer first,
+   or sold although its item is stopped.
    A scan's id is its Idempotency-Key, so it keeps the language in which it was first sent. */
 import { ask } from './server.js';
 import { change, read, write } from './store.js';
@@ -10,6 +11,7 @@ const SESSION = { credentials: 'same-origin' },
 const AT_COUNTER_MILLIS = 10 * 60000;
 /** Statuses after which the same request can still succeed. */
 const PASSING = [401, 408, 409, 429];
+const SOLD_STOPPED = ['capture.sold-stopped', 'capture.sold-recalled'];
 const isFinal = trouble => trouble.status < 500 && !PASSING.includes(trouble.status);
 
 export const scans = () => read('outbox', []);
@@ -67,7 +69,8 @@ async function submit(scan) {
       ...SESSION,
       headers: { 'Idempotency-Key': scan.id },
     });
-    await set(scan, { state: 'sent', submissions, detail: findings?.map(finding => finding.detail).join(' ') });
+    const stopped = findings?.some(finding => SOLD_STOPPED.includes(finding.code));
+    await set(scan, { state: 'sent', submissions, stopped, detail: findings?.map(finding => finding.detail).join(' ') });
   } catch (trouble) {
     if (!isFinal(trouble)) throw trouble;
     // a sale that waited for days, or a wrong clock: it goes again, without its time
@@ -84,7 +87,8 @@ async function follow(scan) {
   const receipts = await Promise.all(scan.submissions.map(id => ask(`submissions/${id}?lang=${scan.language}`, undefined, SESSION)));
   const refused = receipts.find(receipt => receipt.state === 'REFUSED');
   if (refused) await set(scan, await refusal(scan, refused.advice, true));
-  else if (receipts.every(receipt => receipt.state === 'FINAL')) await set(scan, { state: 'recorded', recordedAt: Date.now() });
+  else if (receipts.every(receipt => receipt.state === 'FINAL'))
+    await set(scan, scan.stopped ? { state: 'stopped' } : { state: 'recorded', recordedAt: Date.now() });
 }
 
 /** Sends in the order of scanning, and only under the account that scanned. Throws what stops it. */

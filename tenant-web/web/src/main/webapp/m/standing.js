@@ -25,6 +25,7 @@ function states(one) {
     ['RECALLED', 'STOLEN'].includes(view.state) && ['red', 'state.' + view.state],
     view.owner.recovery && ['red', 'state.contested'],
     view.dispute && ['red', 'state.disputed'],
+    view.warned && ['amber', 'state.warned'],
     waiting || (isInvited(one) && (one.takerReady === one.invitation.seed ? ['amber', 'state.ready'] : ['blue', 'state.invited'])),
   ].filter(Boolean);
   return all.length ? all : [['green', 'state.fine']];

@@ -38,7 +38,7 @@ const RENEW_MILLIS = 60000;
 /** The server gives a receipt code for so long after the sale. */
 const HANDING_MILLIS = 30 * 60000;
 const RECALLS_OLD_MILLIS = 24 * 3600000;
-const COLOURS = { scanned: 'grey', kept: 'amber', sent: 'blue', recorded: 'green', refused: 'red', registered: 'blue' };
+const COLOURS = { scanned: 'grey', kept: 'amber', sent: 'blue', recorded: 'green', refused: 'red', stopped: 'red', registered: 'blue' };
 /** Owners never need it, so it is no part of the app's first load. */
 const recalls = () => import('../recalls.js');
 let hindrance, refresh, recallTrouble, recallsUntil;
@@ -99,11 +99,7 @@ async function handToBuyer(screen, scan, inner) {
   );
 }
 
-/** The server's sentences name a partner by its party, as programs expect. */
-const withNames = (sentence, receivers) =>
-  sentence.replace(/[0-9a-f]{32}/g, party => receivers.find(one => one.party === party)?.name ?? party);
-
-function row(screen, scan, all, receivers) {
+function row(screen, scan, all) {
   const returned = all.some(one => one.act === 'returns' && one.state === 'recorded' && one.code === scan.code && one.at > scan.at);
   return h(
     'li.job',
@@ -113,17 +109,17 @@ function row(screen, scan, all, receivers) {
     h('small', say('work.at', minute(scan.at))),
     scan.registeredAt
       ? text(`work.${scan.state}.owner`, minute(scan.registeredAt))
-      : scan.detail && h('p', { lang: scan.language?.startsWith('zh') ? 'zh-CN' : 'en' }, withNames(scan.detail, receivers)),
+      : scan.detail && h('p', { lang: scan.language?.startsWith('zh') ? 'zh-CN' : 'en' }, scan.detail),
     scan.untimed && aside('work.untimed'),
     scan.unchecked && ['scanned', 'kept'].includes(scan.state) && aside('work.unchecked'),
     scan.act === 'sales' && isRecent(scan) && !returned && button('work.hand', () => handToBuyer(screen, scan), '.plain'),
-    ['scanned', 'refused', 'registered'].includes(scan.state) &&
+    ['scanned', 'refused', 'stopped', 'registered'].includes(scan.state) &&
       button('remove', () => changeScans(now => now.filter(one => one.id !== scan.id)).then(refresh), '.plain'),
   );
 }
 
 /** A list that follows the outbox. */
-async function listed(screen, wanted, receivers) {
+async function listed(screen, wanted) {
   const [box, note] = [h('div.list', { 'aria-live': 'polite' }), h('div')];
   let shown;
   await (refresh = async () => {
@@ -140,7 +136,7 @@ async function listed(screen, wanted, receivers) {
         some.length &&
           h(
             'ul.card.rows',
-            some.reverse().map(scan => row(screen, scan, some, receivers)),
+            some.reverse().map(scan => row(screen, scan, some)),
           ),
       ]),
     );
@@ -183,7 +179,7 @@ async function scanning(screen, act, { account, receivers, steps }, { region, ci
       scanner(add),
       form('work.add', data => add(data.get('code').trim()), typed, '.plain'),
     ),
-    await listed(screen, open, receivers),
+    await listed(screen, open),
     form('work.record', record, [
       hasAddressee(act) && receiverChoice(receivers),
       packFields(step),
@@ -203,13 +199,15 @@ export async function work(screen, act) {
   const ofPacks = (worker.steps ?? []).filter(step => step.label);
   const acts = worker.forPartners && worker.receivers.length ? [...ACTS, ...PARTNER_ACTS] : ACTS;
   if (acts.includes(act) || ofPacks.some(({ step }) => step === act)) return scanning(screen, act, worker, place);
-  const others = (await scans()).filter(scan => scan.account !== worker.account && !['recorded', 'registered'].includes(scan.state)).length;
+  const others = (await scans()).filter(
+    scan => scan.account !== worker.account && !['recorded', 'stopped', 'registered'].includes(scan.state),
+  ).length;
   screen.show(
     h('p', `${worker.name} · ${worker.organisation}`),
     acts.map(one => link('work.' + one, '#work/' + one, '.plain')),
     ofPacks.map(({ step, label }) => h('a.btn.plain', { href: '#work/' + step, 'data-testid': 'work.' + step }, label)),
     further,
-    await listed(screen, scan => scan.account === worker.account, worker.receivers),
+    await listed(screen, scan => scan.account === worker.account),
     others && aside('work.others', others),
     h('a.text', { href: '#work/place' }, say('work.place', place.name)),
   );

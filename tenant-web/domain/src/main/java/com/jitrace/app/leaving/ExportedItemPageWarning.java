@@ -9,7 +9,6 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** What an item's page says against it at the time of the export. No proof covers these words, so the site shows them as the brand's. */
 final class ExportedItemPageWarning {
@@ -32,11 +31,8 @@ final class ExportedItemPageWarning {
     /** The site is read long after a sale, so it greets no buyer. */
     private static JsonObjectBuilder words(VerdictWording wording) {
         Verdict verdict = wording.verdict();
-        Stream<String> parts = verdict.inside().stream()
-                .filter(part -> !wording.warning(part).isEmpty())
-                .map(part -> part.name() + ": " + wording.warning(part));
         // a pack's finding may quote the code, which the site's host must not learn
-        List<String> notes = Stream.concat(wording.notes().stream(), parts)
+        List<String> notes = wording.notesWithParts().stream()
                 .map(note -> note.replace(verdict.code(), "…"))
                 .toList();
         return JsonFactory.object()

@@ -23,6 +23,8 @@ public enum AlertKind {
     LOST_GOODS_RECORDED(true),
     /** Goods were sold while they were on hold, and the sale was reported afterwards. */
     HELD_GOODS_SOLD(true),
+    /** The same for goods that were recalled or expired, had a blocked part, or were stopped by a rule. */
+    STOPPED_GOODS_SOLD(true),
     UNRELEASED_GOODS_CHECKED(false),
     CANCELLED_GOODS_CHECKED(false),
     /** Goods are checked that are with a partner whose authorisations have ended. */
@@ -82,6 +84,7 @@ public enum AlertKind {
             case ENDED_PARTNER,
                     LOST_GOODS_RECORDED,
                     HELD_GOODS_SOLD,
+                    STOPPED_GOODS_SOLD,
                     REFUSED_ATTEMPT,
                     FOREIGN_RETURN,
                     NOT_ARRIVED,

@@ -19,6 +19,7 @@
  *   <tr><td>{@code LOST_GOODS_CHECKED}, {@code LOST_GOODS_RECORDED} <td>a loss <td>its items are checked; or received,
  *       shipped or sold <td>2 sources; any record
  *   <tr><td>{@code HELD_GOODS_SOLD} <td>a hold <td>a sale of its goods is recorded while it is in force <td>always
+ *   <tr><td>{@code STOPPED_GOODS_SOLD} <td>a seller's batch <td>a sale of otherwise stopped goods is reported <td>always
  *   <tr><td>{@code MISSING_GOODS_CHECKED} <td>a partner's lot <td>an item that was reported missing is checked <td>2
  *       sources
  *   <tr><td>{@code UNRELEASED_GOODS_CHECKED} <td>a batch <td>3 codes are checked before their release <td>20 voices in

@@ -10,6 +10,7 @@ import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.transport.TransportedGoodsRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.hold.HeldGoodsSaleQueries;
+import com.jitrace.app.supply.hold.StoppedSaleRepository;
 import com.jitrace.app.sync.readmodel.PartnerStockQueries;
 import com.jitrace.app.sync.readmodel.ReturnByNonSellerQueries;
 import com.jitrace.app.sync.readmodel.StockQueries;
@@ -57,6 +58,8 @@ class AlertItemRangeQueries {
             case LOST_GOODS_RECORDED ->
                 StockQueries.handledAmong(GoodsMarkRepository.lostItems(Long.parseLong(finding.subject())));
             case HELD_GOODS_SOLD -> HeldGoodsSaleQueries.ofHold(finding.subject());
+            case STOPPED_GOODS_SOLD ->
+                StoppedSaleRepository.itemsOf(finding.subject().split(" ", 2)[0], goods.ref());
             case TEST_PURCHASE, SHOP_VISIT -> SellerVisitItemQueries.of(alert);
             case MISSING_GOODS_CHECKED -> sighted(CheckConcern.MISSING, ofLot(finding));
             case ENDED_PARTNER -> sighted(CheckConcern.ENDED_PARTNER, ofLot(finding));

@@ -50,7 +50,8 @@ public final class OwnableItemJson {
                 .add("state", verdict.state().name())
                 .add("headline", wording.recorded())
                 .add("advice", wording.advice())
-                .add("notes", JsonFactory.array(wording.notes()))
+                .add("notes", JsonFactory.array(wording.notesWithParts()))
+                .add("warned", wording.hasWarningNote())
                 .add("brand", verdict.brand())
                 .add("sold", verdict.standing().status().equals(ItemState.SOLD));
         verdict.productAsReleased().ifPresent(sheet -> {

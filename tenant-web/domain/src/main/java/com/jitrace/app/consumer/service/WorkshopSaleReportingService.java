@@ -53,8 +53,11 @@ public class WorkshopSaleReportingService {
                 item.issued(),
                 where,
                 day,
-                sent -> eventPublisher.publish(
-                        new WorkshopSaleReportedEvent(sent.outboxIds().getFirst(), number, workshop)));
+                // the sale of a recalled item has no submission, and its brand gets an alert instead
+                sent -> sent.outboxIds().stream()
+                        .limit(1)
+                        .forEach(submission ->
+                                eventPublisher.publish(new WorkshopSaleReportedEvent(submission, number, workshop))));
         return recorded instanceof RecordingResult.NotRecorded not ? Optional.of(refusal(not)) : Optional.empty();
     }
 

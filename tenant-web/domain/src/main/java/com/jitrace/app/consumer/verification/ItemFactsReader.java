@@ -121,6 +121,7 @@ class ItemFactsReader {
         List<PublicPartView> inside = product.filter(Product::showsParts)
                 .map(shown -> publicPartQueries.in(item.productId(), item.ref(), item.index(), brandParty))
                 .orElse(List.of());
+        StoppedGoodsFinder.OfItem stops = stoppedGoodsFinder.of(item.ref(), item.index(), item.productId(), current);
         VerdictItemFacts facts = new VerdictItemFacts(
                 state,
                 lot.label(),
@@ -128,9 +129,9 @@ class ItemFactsReader {
                 batch.sheet(),
                 journey,
                 inside,
-                isHeld(item, inside),
+                isHeld(stops, inside),
                 history.sale(journey, state.status()),
-                history.recall(item, product, lot.label(), current),
+                history.recall(item, product, lot.label(), stops.recalls()),
                 territories.wayOf(
                         state,
                         journey,
@@ -154,9 +155,8 @@ class ItemFactsReader {
     }
 
     /** A blocked part that the page does not show reads like a hold of the item, so that nobody learns what is inside. */
-    private boolean isHeld(IssuedItem item, List<PublicPartView> inside) {
-        return stoppedGoodsFinder
-                .of(item.ref(), item.index(), item.productId())
+    private static boolean isHeld(StoppedGoodsFinder.OfItem stops, List<PublicPartView> inside) {
+        return stops.other()
                 .filter(stop -> stop == MovementRefusalReason.ON_HOLD
                         || (stop == MovementRefusalReason.BLOCKED_PARTS
                                 && inside.stream()

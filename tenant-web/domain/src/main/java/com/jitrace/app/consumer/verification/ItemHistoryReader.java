@@ -20,8 +20,6 @@ import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.RecallCache;
 import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -35,7 +33,6 @@ import java.util.stream.Collectors;
 /** Reads an item's journey, sale and recall, with the texts that the chain has only as hashes. */
 @ApplicationScoped
 class ItemHistoryReader {
-    private final RecallCache recallCache;
     private final ChainReferencedDocumentRepository chainReferencedDocumentRepository;
     private final JourneyCache journeyCache;
     private final QueryCache cache;
@@ -45,7 +42,6 @@ class ItemHistoryReader {
 
     @Inject
     ItemHistoryReader(
-            RecallCache recallCache,
             ChainReferencedDocumentRepository chainReferencedDocumentRepository,
             JourneyCache journeyCache,
             QueryCache cache,
@@ -55,7 +51,6 @@ class ItemHistoryReader {
         this.checkedItemCache = checkedItemCache;
         this.cache = cache;
         this.journeyCache = journeyCache;
-        this.recallCache = recallCache;
         this.chainReferencedDocumentRepository = chainReferencedDocumentRepository;
         this.openedItemRepository = openedItemRepository;
         this.commitmentOpeningRepository = commitmentOpeningRepository;
@@ -150,8 +145,7 @@ class ItemHistoryReader {
     }
 
     Optional<Verdict.Recall> recall(
-            IssuedItem item, Optional<Product> product, String lotLabel, ReadModelQueries.StateAtCursor state) {
-        List<CertifiedRecall> flags = recallCache.ofItem(item.productId(), item.ref(), item.index(), state);
+            IssuedItem item, Optional<Product> product, String lotLabel, List<CertifiedRecall> flags) {
         if (flags.isEmpty()) {
             return Optional.empty();
         }

@@ -91,7 +91,8 @@ public final class VerdictWording {
                 && !hasWarningNote();
     }
 
-    private boolean hasWarningNote() {
+    /** Whether something stops the item or warns of it beside its state, such as a hold, a part inside, its expiry or a pack. */
+    public boolean hasWarningNote() {
         return verdict.packs().findings().stream().anyMatch(finding -> !finding.isNote())
                 || verdict.label().isExpired()
                 || Stream.of(
@@ -151,6 +152,14 @@ public final class VerdictWording {
                                 .map(finding -> finding.in(text)),
                         ownNotes().stream())
                 .toList();
+    }
+
+    /** The notes and the warnings about parts, for readers who are not shown what is inside. */
+    public List<String> notesWithParts() {
+        Stream<String> parts = verdict.inside().stream()
+                .filter(part -> !warning(part).isEmpty())
+                .map(part -> part.name() + ": " + warning(part));
+        return Stream.concat(notes().stream(), parts).toList();
     }
 
     /** The platform's own notes. */

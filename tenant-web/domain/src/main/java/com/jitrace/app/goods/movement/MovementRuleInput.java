@@ -1,6 +1,5 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.movement.step.MovementAction;
@@ -40,8 +39,7 @@ record MovementRuleInput(
                     case MovementAction other -> other;
                 },
                 withCity ? where : where.map(place -> new PlaceInput(place.region(), "")),
-                where.filter(place -> one.step.act() == AuthorisableAct.SELL)
-                        .map(place -> one.earlierDay.orElse(TimeZones.day(one.at, place.region()))),
+                one.day(),
                 one.alreadyHappened,
                 forPacks ? one.step.values() : Map.of(),
                 // equal values can pass for one product and fail for another

@@ -86,7 +86,7 @@ record PlannedEntry(
                 .values()) {
             PlannedStep first = atOnce.getFirst();
             List<SelectionBrandShare> shares = atOnce.stream()
-                    .flatMap(one -> one.moved.stream()
+                    .flatMap(one -> one.stopped.movedOnChain().stream()
                             .filter(share -> share.unit()
                                     .map(lastOfUnit::get)
                                     .orElse(one)

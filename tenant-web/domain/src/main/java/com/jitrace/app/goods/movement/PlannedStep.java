@@ -47,6 +47,7 @@ final class PlannedStep {
     private final MovementAction action;
     final List<MovementRefusal> refusals = new ArrayList<>();
     final List<PackFinding> findings = new ArrayList<>();
+    final PlannedStepStops stopped = new PlannedStepStops(this);
 
     /** Its items and units, as the earlier steps leave them. */
     List<SelectionBrandShare> goods = List.of();
@@ -165,6 +166,13 @@ final class PlannedStep {
     boolean reportsOpenedUnits() {
         return step.goods() instanceof GoodsSelection.Found
                 && (step.act() == AuthorisableAct.SHIP || step.act() == AuthorisableAct.SELL);
+    }
+
+    /** Of a sale, at its place. */
+    Optional<LocalDate> day() {
+        return step.where()
+                .filter(place -> step.act() == AuthorisableAct.SELL)
+                .map(place -> earlierDay.orElse(TimeZones.day(at, place.region())));
     }
 
     boolean isAccepted() {

@@ -63,7 +63,7 @@ class StepChecker {
 
     /**
      * Checks sales of which each is a request of its own, and returns the accepted ones by their row. It returns none while the state of the goods
-     * cannot be predicted, because that may be possible for each sale alone.
+     * cannot be predicted, because that may be possible for each sale alone. A sale of which a brand must be told is left out too.
      */
     Map<Integer, ValidatedSteps> checkRequests(OrganisationId self, List<MovementStep> sales) {
         MovementDraft draft = movementGoodsResolver.read(self, sales);
@@ -73,7 +73,7 @@ class StepChecker {
         draft.rowsAreRequests = true;
         Map<Integer, ValidatedSteps> accepted = new TreeMap<>();
         decideAll(draft).steps.stream()
-                .filter(PlannedStep::isAccepted)
+                .filter(one -> one.isAccepted() && !one.stopped.isNews())
                 .forEach(one -> accepted.put(one.step.row(), new ValidatedSteps(draft, one)));
         return accepted;
     }

@@ -52,7 +52,7 @@ class StepRuleEvaluator {
                                 one -> MovementRuleInput.of(one, stage))
                         .forEach((question, steps) -> (singly ? steps.stream().map(List::of) : Stream.of(steps))
                                 .forEach(together ->
-                                        decide(round, together, some -> ask(draft, asked, question, some))));
+                                        decide(draft, round, together, some -> ask(draft, asked, question, some))));
             }
         }
         movementDetailsValidator.check(draft, round);
@@ -72,19 +72,26 @@ class StepRuleEvaluator {
 
     private static MovementRuleResult ask(
             MovementDraft draft, List<MovementRule> asked, MovementRuleInput question, List<PlannedStep> steps) {
-        return question.about(steps, draft.earlier).stream()
+        MovementRuleResult ruling = question.about(steps, draft.earlier).stream()
                 .flatMap(movement -> asked.stream().map(rule -> rule.judge(draft.self, movement)))
                 .reduce(MovementRuleResult.of(List.of()), MovementRuleResult::and);
+        return question.alreadyHappened() ? ruling.afterTheSale() : ruling;
     }
 
     /** Asks again without the refused steps, because a rule may stop at its first kind of refusal. */
     private static void decide(
-            IndependentStepGroup round, List<PlannedStep> steps, Function<List<PlannedStep>, MovementRuleResult> ask) {
+            MovementDraft draft,
+            IndependentStepGroup round,
+            List<PlannedStep> steps,
+            Function<List<PlannedStep>, MovementRuleResult> ask) {
         List<PlannedStep> open = steps;
         while (!open.isEmpty()) {
             MovementRuleResult ruling = ask.apply(open);
             if (ruling.refusals().isEmpty()) {
                 keep(round, open, ruling);
+                ruling.stops()
+                        .forEach(stop -> round.forEachWith(
+                                stop.goods(), (one, items) -> one.stopped.add(draft.goods, stop.why(), items)));
                 return;
             }
             Set<PlannedStep> refused = new HashSet<>();

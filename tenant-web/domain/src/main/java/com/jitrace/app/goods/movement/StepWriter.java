@@ -11,6 +11,7 @@ import com.jitrace.app.goods.recording.GateRequiredProducts;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -33,6 +34,7 @@ class StepWriter {
     private final UnitLabelRepository unitLabelRepository;
     private final MovementLotAndFileDeliverer movementLotAndFileDeliverer;
     private final ShipmentPreparer shipmentPreparer;
+    private final EventPublisher eventPublisher;
 
     @Inject
     StepWriter(
@@ -40,7 +42,9 @@ class StepWriter {
             LotRepository lotRepository,
             UnitLabelRepository unitLabelRepository,
             MovementLotAndFileDeliverer movementLotAndFileDeliverer,
-            ShipmentPreparer shipmentPreparer) {
+            ShipmentPreparer shipmentPreparer,
+            EventPublisher eventPublisher) {
+        this.eventPublisher = eventPublisher;
         this.shipmentPreparer = shipmentPreparer;
         this.movementLotAndFileDeliverer = movementLotAndFileDeliverer;
         this.eventRecorder = eventRecorder;
@@ -114,6 +118,7 @@ class StepWriter {
         for (List<PlannedEntry> ofOneAct : byAct(checked.entries())) {
             rows.addAll(send(who, ofOneAct, advised, lotIds));
         }
+        checked.stoppedSales().forEach(eventPublisher::publish);
         Optional<RecordingResult.Unit> unit = checked.entries().reversed().stream()
                 .filter(entry -> entry.contents().isPresent()
                         && entry.record() == entry.event().act())

@@ -32,6 +32,7 @@ public final class ValidatedSteps {
     private final Map<Integer, List<PackFinding>> findingsByRow = new TreeMap<>();
     private final List<PlannedEntry> entries;
     private final List<String> openedUnits;
+    private final List<StoppedGoodsSoldEvent> stoppedSales;
     private final int items;
 
     ValidatedSteps(MovementDraft draft, List<String> openedUnits) {
@@ -59,6 +60,7 @@ public final class ValidatedSteps {
                 .map(one -> new RefusedStep(one.step, List.copyOf(one.refusals), one.targetRefused, one.follows))
                 .toList();
         this.entries = entries;
+        this.stoppedSales = PlannedStepStops.eventsOf(good);
         this.openedUnits = openedUnits;
         this.items = ItemListJoiner.count(ItemListJoiner.joined(good.stream().flatMap(one -> one.items().stream())));
         IndependentStepGroup.grouped(
@@ -100,6 +102,10 @@ public final class ValidatedSteps {
     /** Of the accepted steps, each counted once. */
     int items() {
         return items;
+    }
+
+    List<StoppedGoodsSoldEvent> stoppedSales() {
+        return stoppedSales;
     }
 
     List<PlannedEntry> entries() {

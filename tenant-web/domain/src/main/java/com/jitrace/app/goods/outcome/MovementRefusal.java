@@ -55,6 +55,11 @@ public record MovementRefusal(
                 arguments);
     }
 
+    /** See {@link MovementRefusalReason#isStop}. */
+    public boolean isStop() {
+        return blocked.filter(one -> one.why().isStop()).isPresent();
+    }
+
     /** The code that programs see: a pack's own for its rules. */
     public String publicCode() {
         return blocked.filter(one -> one.why() == MovementRefusalReason.PACK_RULE)

@@ -78,6 +78,14 @@ public enum MovementRefusalReason {
         return "capture." + name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
+    /** Whether it forbids goods to be sold, and so comes too late for a sale that has already happened. */
+    public boolean isStop() {
+        return switch (this) {
+            case RECALLED, ON_HOLD, LOST, EXPIRED, BLOCKED_PARTS, PACK_RULE, PACK_MISSING -> true;
+            default -> false;
+        };
+    }
+
     /** Whether {@link MovementObstacle#other} is a party. */
     public boolean namesParty() {
         return this == UNDER_WAY || this == PARTNER_RECORDS || this == WITH_ADDRESSEE;

@@ -9,7 +9,8 @@ public sealed interface RecordingResult {
     /**
      * Recorded, and on its way to the chain.
      *
-     * @param outboxIds rows in the organisation's outbox, at least one for each brand of the items
+     * @param outboxIds rows in the organisation's outbox, at least one for each brand of the items; none for the reported sale of recalled
+     *     items, which the chain does not take
      * @param unit the unit of a packing or unpacking
      * @param leftOut the items of a corrected record that have had a further step, and stay as they are
      * @param findings warnings and notes of industry packs

@@ -43,6 +43,11 @@ public final class ItemSet {
         return items.isEmpty() ? NONE : new ItemSet(Map.of(ref, (BitSet) items.clone()));
     }
 
+    /** The same for several batches, by their refs. */
+    public static ItemSet of(Map<String, BitSet> items) {
+        return NONE.or(new ItemSet(items));
+    }
+
     /** The indices of its items in this batch. */
     public BitSet indices(String ref) {
         return (BitSet) byRef.getOrDefault(ref, new BitSet()).clone();

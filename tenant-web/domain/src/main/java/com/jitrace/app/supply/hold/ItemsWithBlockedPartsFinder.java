@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.hold;
 
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
@@ -9,7 +10,10 @@ import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Finds the items that contain held or recalled parts, at any level, in a session on their brand's database. A bit is an item's index in its batch. */
@@ -58,6 +62,38 @@ public final class ItemsWithBlockedPartsFinder {
             found.andNot(own(ref, items).recalled());
         }
         return found;
+    }
+
+    /**
+     * All items around these parts. It goes up from the parts, so its cost does not depend on how many other items there are.
+     *
+     * @param lotsAndProducts whose counted pieces are blocked
+     */
+    ItemSet around(ItemSet parts, Set<String> lotsAndProducts) {
+        ItemSet found = ItemSet.NONE;
+        ItemSet level = directlyAround(parts)
+                .or(ItemSet.of(partQueries.itemsWithPiecesOf(lotsAndProducts).stream()
+                        .map(item ->
+                                new ItemSet.Stretch(item.batch(), new ItemStateRun.Span(item.index(), item.index())))
+                        .toList()));
+        for (int depth = 0; depth < LEVELS_MAX && !level.isEmpty(); depth++) {
+            found = found.or(level);
+            level = directlyAround(level).without(found);
+        }
+        return found;
+    }
+
+    private ItemSet directlyAround(ItemSet parts) {
+        Map<String, BitSet> items = new HashMap<>();
+        for (String ref : parts.refs()) {
+            BitSet indices = parts.indices(ref);
+            partQueries.insideNow(ref, indices, (first, last, itemRef, item) -> {
+                if (!indices.get(first, last + 1).isEmpty()) {
+                    items.computeIfAbsent(itemRef, any -> new BitSet()).set(item);
+                }
+            });
+        }
+        return ItemSet.of(items);
     }
 
     private Found inside(String ref, ItemStateRun.Span items, int levels) {

@@ -5,12 +5,14 @@ import com.jitrace.app.organisation.schema.TableOwner;
 import jakarta.enterprise.context.Dependent;
 import java.util.List;
 
-/** Declares the table that this package owns. */
+/** Declares the tables that this package owns. */
 @Dependent
 class PartHoldTables implements TableOwner {
 
     @Override
     public List<DatabaseTable> tables() {
-        return List.of(DatabaseTable.ofOrganisation("part_hold").exported().versioned());
+        return List.of(
+                DatabaseTable.ofOrganisation("part_hold").exported().versioned(),
+                DatabaseTable.ofOrganisation("stopped_sale").exported());
     }
 }

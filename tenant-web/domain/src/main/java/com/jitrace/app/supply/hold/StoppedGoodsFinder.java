@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.hold;
 
+import com.jitrace.app.goods.custody.RecalledItemFinder;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.movement.rule.StoppedGoods;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
@@ -7,15 +8,20 @@ import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.QueryCache;
+import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
+import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallCache;
+import com.jitrace.app.sync.readmodel.RecalledItemQueries;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.IndexRanges;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -28,8 +34,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The one answer to whether a brand has stopped goods without recalling them: by a hold, by a mark of loss or theft, or through a held or recalled
- * part inside. Movements, verdicts and the tills' lists ask it, in the brand's open database. Goods that no stop can concern cost no query.
+ * The one answer to whether a brand's goods are stopped: by a recall, a hold, a mark of loss or theft, a held or recalled part inside, or their
+ * expiry. Movements, verdicts and the tills' lists ask it, in the brand's open database. Goods that no stop can concern cost no query. Packs are asked
+ * apart, because they must not run in a database's session.
  */
 @ApplicationScoped
 public class StoppedGoodsFinder implements StoppedGoods {
@@ -69,6 +76,13 @@ public class StoppedGoodsFinder implements StoppedGoods {
         }
     }
 
+    /**
+     * What stops one item beside the days of its lot.
+     *
+     * @param other the gravest of a loss, a hold and a blocked part
+     */
+    public record OfItem(List<CertifiedRecall> recalls, Optional<MovementRefusalReason> other) {}
+
     private final QueryCache cache;
     private final RecallCache recallCache;
     private final ReadModelQueries readModelQueries;
@@ -76,6 +90,9 @@ public class StoppedGoodsFinder implements StoppedGoods {
     private final PartHoldRepository partHoldRepository;
     private final GoodsMarkRepository goodsMarkRepository;
     private final ItemsWithBlockedPartsFinder.Factory blockedContentsFactory;
+    private final RecalledItemFinder recalledItemFinder;
+    private final RecalledItemQueries recalledItemQueries;
+    private final ExpiredItemFinder expiredItemFinder;
 
     @Inject
     StoppedGoodsFinder(
@@ -85,7 +102,13 @@ public class StoppedGoodsFinder implements StoppedGoods {
             PartQueries partQueries,
             PartHoldRepository partHoldRepository,
             GoodsMarkRepository goodsMarkRepository,
-            ItemsWithBlockedPartsFinder.Factory blockedContentsFactory) {
+            ItemsWithBlockedPartsFinder.Factory blockedContentsFactory,
+            RecalledItemFinder recalledItemFinder,
+            RecalledItemQueries recalledItemQueries,
+            ExpiredItemFinder expiredItemFinder) {
+        this.expiredItemFinder = expiredItemFinder;
+        this.recalledItemQueries = recalledItemQueries;
+        this.recalledItemFinder = recalledItemFinder;
         this.cache = cache;
         this.recallCache = recallCache;
         this.readModelQueries = readModelQueries;
@@ -96,13 +119,52 @@ public class StoppedGoodsFinder implements StoppedGoods {
     }
 
     @Override
-    public List<MovementObstacle> among(List<BatchItems> items, Set<String> products) {
+    public List<MovementObstacle> among(List<BatchItems> items, Set<String> products, Optional<LocalDate> saleDay) {
+        Set<String> refs = items.stream().map(BatchItems::batch).collect(Collectors.toSet());
+        List<MovementObstacle> found = new ArrayList<>();
+        if (!refs.isEmpty() && recallCache.anyInForce(products, refs)) {
+            found.addAll(recalled(items));
+        }
+        found.addAll(lostHeldOrBlocked(items, products));
+        saleDay.ifPresent(day -> expiredItemFinder
+                .among(refs, products, day)
+                .forEach((last, expired) -> goods(expired.and(ItemSet.ofItems(items)))
+                        .forEach(some -> found.add(MovementObstacle.of(MovementRefusalReason.EXPIRED, some, last)))));
+        return found;
+    }
+
+    private List<MovementObstacle> recalled(List<BatchItems> items) {
+        ItemSet named = ItemSet.ofItems(items);
+        return recalledItemFinder
+                .among(items.stream()
+                        .map(some -> new RecalledItemFinder.Hull(
+                                some.batch(),
+                                readModelQueries
+                                        .batch(some.batch())
+                                        .map(CertifiedBatch::productId)
+                                        .orElse(""),
+                                hull(some)))
+                        .toList())
+                .stream()
+                .flatMap(found -> goods(ItemSet.of(
+                                        found.hull().ref(),
+                                        found.span().first(),
+                                        found.span().last())
+                                .and(named))
+                        .map(some -> new MovementObstacle(
+                                MovementRefusalReason.RECALLED,
+                                some,
+                                found.words().reason(),
+                                found.words().remedy())))
+                .toList();
+    }
+
+    private List<MovementObstacle> lostHeldOrBlocked(List<BatchItems> items, Set<String> products) {
         InForce stops = inForce();
         List<MovementObstacle> found = new ArrayList<>();
         for (BatchItems some : items) {
             String ref = some.batch();
-            ItemStateRun.Span hull = new ItemStateRun.Span(
-                    some.ranges().ranges().getFirst().first(), some.ranges().last());
+            ItemStateRun.Span hull = hull(some);
             BitSet lost = stops.lostOf(ref);
             BitSet held = stops.mayHold(ref, products) ? held(ref, hull) : new BitSet();
             BitSet withBlockedParts = mayHaveBlockedParts(stops, ref)
@@ -118,16 +180,41 @@ public class StoppedGoodsFinder implements StoppedGoods {
         return found;
     }
 
-    /** The gravest stop of one item. */
-    public Optional<MovementRefusalReason> of(String ref, int index, String product) {
-        return among(List.of(new BatchItems(ref, IndexRanges.of(index, index))), Set.of(product)).stream()
-                .map(MovementObstacle::why)
-                .findFirst();
+    /** @param state of the item; its recalls are those up to that cursor, which a proof must match */
+    public OfItem of(String ref, int index, String product, ReadModelQueries.StateAtCursor state) {
+        return new OfItem(
+                recallCache.ofItem(product, ref, index, state),
+                lostHeldOrBlocked(List.of(new BatchItems(ref, IndexRanges.of(index, index))), Set.of(product)).stream()
+                        .map(MovementObstacle::why)
+                        .findFirst());
     }
 
-    /** All items that are held, lost or stolen themselves. */
-    public ItemSet heldOrLost(InForce stops) {
-        Set<String> refs = new TreeSet<>(stops.lost().keySet());
+    /** All items of these batches that are recalled, held, lost or stolen, or that contain a held or recalled part. */
+    public ItemSet all(Set<String> batches, InForce stops) {
+        ItemSet blocked =
+                ItemSet.of(recalledItemQueries.of(List.copyOf(batches))).or(held(stops));
+        Set<String> targets = Stream.concat(
+                        stops.holds().keySet().stream(),
+                        readModelQueries.recallsInForce().stream()
+                                .map(recall -> recall.target().target()))
+                .collect(Collectors.toSet());
+        return blocked.or(
+                        ItemSet.of(stops.lost().keySet().stream().collect(Collectors.toMap(ref -> ref, stops::lostOf))))
+                .or(
+                        targets.isEmpty()
+                                ? ItemSet.NONE
+                                : blockedContentsFactory
+                                        .create(readModelQueries)
+                                        .around(blocked, targets));
+    }
+
+    /** The expired items that may be on a shelf, by batch. */
+    public Map<String, BitSet> expired(Instant now) {
+        return expiredItemFinder.inStock(now);
+    }
+
+    private ItemSet held(InForce stops) {
+        Set<String> refs = new TreeSet<>();
         stops.holds().forEach((target, holds) -> {
             if (holds.getFirst().scope().equals(PartHold.LOT)) {
                 partQueries.itemsOf(target).forEach(row -> refs.add(row.ref()));
@@ -137,11 +224,7 @@ public class StoppedGoodsFinder implements StoppedGoods {
         });
         return refs.stream()
                 .flatMap(ref -> readModelQueries.batch(ref).stream())
-                .map(batch -> {
-                    BitSet items = stops.lostOf(batch.ref());
-                    items.or(held(batch.ref(), new ItemStateRun.Span(0, batch.count() - 1)));
-                    return ItemSet.of(batch.ref(), items);
-                })
+                .map(batch -> ItemSet.of(batch.ref(), held(batch.ref(), new ItemStateRun.Span(0, batch.count() - 1))))
                 .reduce(ItemSet.NONE, ItemSet::or);
     }
 
@@ -172,12 +255,19 @@ public class StoppedGoodsFinder implements StoppedGoods {
         if (stopped.isEmpty()) {
             return List.of();
         }
-        return ItemSet.of(named.batch(), stopped).and(ItemSet.ofItems(List.of(named))).stretches().stream()
-                .map(some -> MovementObstacle.of(
-                        why,
-                        ItemRangeOrUnit.items(
-                                some.ref(), some.span().first(), some.span().last()),
-                        ""))
+        return goods(ItemSet.of(named.batch(), stopped).and(ItemSet.ofItems(List.of(named))))
+                .map(some -> MovementObstacle.of(why, some, ""))
                 .toList();
+    }
+
+    private static Stream<ItemRangeOrUnit> goods(ItemSet items) {
+        return items.stretches().stream()
+                .map(some -> ItemRangeOrUnit.items(
+                        some.ref(), some.span().first(), some.span().last()));
+    }
+
+    private static ItemStateRun.Span hull(BatchItems items) {
+        return new ItemStateRun.Span(
+                items.ranges().ranges().getFirst().first(), items.ranges().last());
     }
 }

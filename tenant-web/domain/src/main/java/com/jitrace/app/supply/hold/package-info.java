@@ -1,5 +1,5 @@
 /**
- * Stores which goods are held back, and answers which items are stopped and which parts must not be used.
+ * Stores which goods are held back and which stopped ones were sold, and answers which items are stopped and which parts must not be used.
  *
  * <p>receiving, quality → <b>hold</b> → movements, assembly, verdicts, tills
  */

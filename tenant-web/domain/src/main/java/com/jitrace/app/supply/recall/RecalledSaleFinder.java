@@ -2,6 +2,8 @@ package com.jitrace.app.supply.recall;
 
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.goods.movement.StoppedSale;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.sync.document.CommitmentOpening;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
@@ -15,6 +17,7 @@ import jakarta.inject.Inject;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +39,7 @@ class RecalledSaleFinder {
     private final CommitmentOpeningRepository commitmentOpeningRepository;
     private final SaleQueries saleQueries;
     private final UnitRepository unitRepository;
+    private final RecalledSaleOffChainFinder recalledSaleOffChainFinder;
 
     @Inject
     RecalledSaleFinder(
@@ -44,7 +48,9 @@ class RecalledSaleFinder {
             RecallQueries recallQueries,
             CommitmentOpeningRepository commitmentOpeningRepository,
             SaleQueries saleQueries,
-            UnitRepository unitRepository) {
+            UnitRepository unitRepository,
+            RecalledSaleOffChainFinder recalledSaleOffChainFinder) {
+        this.recalledSaleOffChainFinder = recalledSaleOffChainFinder;
         this.readModelQueries = readModelQueries;
         this.productRepository = productRepository;
         this.recallQueries = recallQueries;
@@ -68,21 +74,60 @@ class RecalledSaleFinder {
                         .collect(Collectors.toCollection(HashSet::new));
         find(recalls, "", Integer.MAX_VALUE)
                 .forEach(one -> sellers.add(one.sale().seller()));
+        offChain(recalls, "").forEach(sale -> sellers.add(sale.seller()));
         return sellers;
     }
 
-    /** Those that this party has recorded, or the brand for it: the newest recall first, and in each batch the newest sale. */
+    /** Those that this party has recorded, or the brand for it: the newest recall first, and in each batch the newest sale. A brand
+     * also gets all sales that are not on the chain, because nothing else shows it that those items are gone. */
     List<RecalledSale> recordedBy(String party, int rowsMax) {
-        return describe(find(inForce().toList().reversed(), party, rowsMax));
+        List<BrandRecall> recalls = inForce().toList().reversed();
+        return Stream.concat(offChain(recalls, party).stream(), describe(find(recalls, party, rowsMax)).stream())
+                .sorted(Comparator.comparingLong(RecalledSale::recall).reversed())
+                .limit(rowsMax)
+                .toList();
+    }
+
+    private List<RecalledSale> offChain(List<BrandRecall> recalls, String party) {
+        List<RecalledSaleOffChainFinder.Open> sales = recalledSaleOffChainFinder.of(party);
+        if (sales.isEmpty()) {
+            return List.of();
+        }
+        Map<String, String> products = new HashMap<>();
+        List<RecalledSale> found = new ArrayList<>();
+        for (BrandRecall recall : recalls) {
+            Map<String, BitSet> recalled = itemsOf(recall);
+            for (RecalledSaleOffChainFinder.Open open : sales) {
+                StoppedSale sale = open.sale();
+                BitSet items = (BitSet) open.items().clone();
+                items.and(recalled.getOrDefault(sale.ref(), new BitSet()));
+                ItemSet.of(sale.ref(), items)
+                        .stretches()
+                        .forEach(some -> found.add(new RecalledSale(
+                                recall.id(),
+                                products.computeIfAbsent(sale.ref(), this::product),
+                                sale.ref(),
+                                some.span().first(),
+                                some.span().last(),
+                                sale.seller(),
+                                LocalDate.parse(sale.soldOn()),
+                                sale.region(),
+                                sale.city())));
+            }
+        }
+        return found;
+    }
+
+    private Map<String, BitSet> itemsOf(BrandRecall recall) {
+        return new TreeMap<>(new RecallAffectedItemFinder(recallQueries, unitRepository, readModelQueries)
+                .indices(RecalledGoodsNames.scope(recall.inForce())));
     }
 
     /** @param party "" for the brand */
     private List<Found> find(List<BrandRecall> recalls, String party, int rowsMax) {
         List<Found> found = new ArrayList<>();
         for (BrandRecall recall : recalls) {
-            new TreeMap<>(new RecallAffectedItemFinder(recallQueries, unitRepository, readModelQueries)
-                            .indices(RecalledGoodsNames.scope(recall.inForce())))
-                    .forEach((ref, recalled) -> find(recall.id(), ref, recalled, party, found, rowsMax));
+            itemsOf(recall).forEach((ref, recalled) -> find(recall.id(), ref, recalled, party, found, rowsMax));
         }
         return found;
     }

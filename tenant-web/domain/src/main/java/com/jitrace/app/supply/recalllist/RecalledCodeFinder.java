@@ -12,24 +12,27 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.hold.StoppedGoodsFinder;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.sync.readmodel.RecalledItemQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
 
-/** Finds the codes that a brand's tills must not sell: recalled, held, lost and stolen ones. Thousands of tills ask every minute, so the result is kept until the record changes. */
+/** Finds the codes that a brand's tills must not sell. Thousands of tills ask every minute, so the result is kept until the record changes. */
 @ApplicationScoped
 class RecalledCodeFinder {
     private static final int FILTER_ITEMS_MAX = 1_000_000;
+
+    /** Of expired items and those that rules stop. They change daily, and each till then fetches the filter again. */
+    private static final int UNSALEABLE_ITEMS_MAX = 100_000;
+
     private static final long KEPT_BYTES_MAX = 32L << 20;
     private static final int ENTRY_BYTES_MIN = 4_096;
 
@@ -44,6 +47,7 @@ class RecalledCodeFinder {
     record Snapshot(
             ReadModelCursor cursor,
             StoppedGoodsFinder.InForce stops,
+            Map<String, BitSet> unsaleable,
             long readAt,
             List<String> batches,
             List<String> unlisted,
@@ -69,8 +73,8 @@ class RecalledCodeFinder {
     private final Clock clock;
     private final AdoptedBatchQueries adoptedBatchQueries;
     private final CodeBatchRepository codeBatchRepository;
-    private final RecalledItemQueries recalledItemQueries;
     private final StoppedGoodsFinder stoppedGoodsFinder;
+    private final UnsaleableStockCache unsaleableStockCache;
 
     @Inject
     RecalledCodeFinder(
@@ -80,8 +84,9 @@ class RecalledCodeFinder {
             Clock clock,
             AdoptedBatchQueries adoptedBatchQueries,
             CodeBatchRepository codeBatchRepository,
-            RecalledItemQueries recalledItemQueries,
-            StoppedGoodsFinder stoppedGoodsFinder) {
+            StoppedGoodsFinder stoppedGoodsFinder,
+            UnsaleableStockCache unsaleableStockCache) {
+        this.unsaleableStockCache = unsaleableStockCache;
         this.stoppedGoodsFinder = stoppedGoodsFinder;
         this.databases = databases;
         this.readModelQueries = readModelQueries;
@@ -89,18 +94,22 @@ class RecalledCodeFinder {
         this.clock = clock;
         this.adoptedBatchQueries = adoptedBatchQueries;
         this.codeBatchRepository = codeBatchRepository;
-        this.recalledItemQueries = recalledItemQueries;
     }
 
     Snapshot of(OrganisationId brand) {
         ReadModelCursor now = databases.readOnly(brand, readModelQueries::cursor);
         StoppedGoodsFinder.InForce stops = databases.readOnly(brand, stoppedGoodsFinder::inForce);
+        Map<String, BitSet> unsaleable = unsaleableStockCache.of(brand);
         return kept.asMap()
                 .compute(
                         brand,
-                        (key, old) -> old != null && old.stops().equals(stops) && isCurrent(old, now)
+                        (key, old) -> old != null
+                                        && old.stops().equals(stops)
+                                        && old.unsaleable().equals(unsaleable)
+                                        && isCurrent(old, now)
                                 ? old
-                                : databases.inTransaction(brand, () -> read(brand, Optional.ofNullable(old))));
+                                : databases.inTransaction(
+                                        brand, () -> read(brand, unsaleable, Optional.ofNullable(old))));
     }
 
     private boolean isCurrent(Snapshot old, ReadModelCursor now) {
@@ -109,40 +118,67 @@ class RecalledCodeFinder {
                         && clock.millis() - old.readAt() < MOVEMENTS_SHOW_WITHIN.toMillis());
     }
 
-    private Snapshot read(OrganisationId brand, Optional<Snapshot> old) {
+    private Snapshot read(OrganisationId brand, Map<String, BitSet> unsaleable, Optional<Snapshot> old) {
         ReadModelCursor cursor = readModelQueries.cursor();
         Map<String, Long> sizes = codeBatchRepository.countsByRef();
-        List<String> batches = new ArrayList<>();
-        List<String> unlisted = new ArrayList<>();
-        Map<String, BitSet> items = new TreeMap<>();
-        Set<String> adopted = adoptedBatchQueries.batches();
-        int room = FILTER_ITEMS_MAX;
         StoppedGoodsFinder.InForce stops = stoppedGoodsFinder.inForce();
-        for (Map.Entry<String, BitSet> batch : unsaleable(sizes.keySet(), stops).entrySet()) {
-            // a serial does not begin with its batch, so it is listed beside its code
-            int count = batch.getValue().cardinality() * (adopted.contains(batch.getKey()) ? 2 : 1);
-            if (!adopted.contains(batch.getKey()) && count == sizes.getOrDefault(batch.getKey(), 0L)) {
-                batches.add(batch.getKey());
-            } else if (count > room) {
-                unlisted.add(batch.getKey());
-            } else {
-                items.put(batch.getKey(), batch.getValue());
-                room -= count;
-            }
-        }
-        RecalledCodeFilter filter = old.filter(before -> before.items().equals(items))
+        ItemSet stopped = stoppedGoodsFinder.all(sizes.keySet(), stops);
+        Listing listing = new Listing(sizes, adoptedBatchQueries.batches());
+        // recalls come first, so that old stock cannot take their room
+        int room = listing.add(stopped, FILTER_ITEMS_MAX);
+        listing.add(ItemSet.of(unsaleable), Math.min(room, UNSALEABLE_ITEMS_MAX));
+        RecalledCodeFilter filter = old.filter(before -> before.items().equals(listing.items))
                 .map(Snapshot::filter)
-                .orElseGet(() -> filter(brand, items));
-        return new Snapshot(cursor, stops, clock.millis(), batches, unlisted, items, filter);
+                .orElseGet(() -> filter(brand, listing.items));
+        return new Snapshot(
+                cursor,
+                stops,
+                unsaleable,
+                clock.millis(),
+                List.copyOf(listing.batches),
+                List.copyOf(listing.unlisted),
+                listing.items,
+                filter);
     }
 
-    private Map<String, BitSet> unsaleable(Set<String> ownBatches, StoppedGoodsFinder.InForce stops) {
-        Map<String, BitSet> all = new TreeMap<>(recalledItemQueries.of(List.copyOf(ownBatches)));
-        ItemSet stopped = stoppedGoodsFinder.heldOrLost(stops);
-        stopped.refs().stream()
-                .filter(ownBatches::contains)
-                .forEach(ref -> all.computeIfAbsent(ref, first -> new BitSet()).or(stopped.indices(ref)));
-        return all;
+    /** Divides the stopped items of a brand's own batches among the parts of its list. */
+    private static final class Listing {
+        private final Map<String, Long> sizes;
+        private final Set<String> adopted;
+        private final Set<String> batches = new TreeSet<>();
+        private final Set<String> unlisted = new TreeSet<>();
+        private final Map<String, BitSet> items = new TreeMap<>();
+
+        Listing(Map<String, Long> sizes, Set<String> adopted) {
+            this.sizes = sizes;
+            this.adopted = adopted;
+        }
+
+        /** Returns how many of these places in the filter are left. */
+        int add(ItemSet stopped, int places) {
+            int room = places;
+            for (String ref : new TreeSet<>(stopped.refs())) {
+                if (!sizes.containsKey(ref) || batches.contains(ref)) {
+                    continue;
+                }
+                BitSet listed = items.getOrDefault(ref, new BitSet());
+                BitSet all = stopped.indices(ref);
+                all.or(listed);
+                // a serial does not begin with its batch, so it is listed beside its code
+                int needed = (all.cardinality() - listed.cardinality()) * (adopted.contains(ref) ? 2 : 1);
+                if (!adopted.contains(ref) && all.cardinality() == sizes.getOrDefault(ref, 0L)) {
+                    batches.add(ref);
+                    unlisted.remove(ref);
+                    items.remove(ref);
+                } else if (needed > room) {
+                    unlisted.add(ref);
+                } else {
+                    items.put(ref, all);
+                    room -= needed;
+                }
+            }
+            return room;
+        }
     }
 
     private RecalledCodeFilter filter(OrganisationId brand, Map<String, BitSet> items) {

@@ -1,4 +1,4 @@
-/** Signs the lists with which tills stop recalled items without a network (docs/spec/recall-list.md).
+/** Signs the lists with which tills refuse recalled and other stopped items without a network (docs/spec/recall-list.md).
  *
  * <p>recall → readmodel → <b>recalllist</b> → till
  */

@@ -2,10 +2,12 @@ package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -141,6 +143,14 @@ public class PartQueries {
                         session,
                         row -> new CountedContent(
                                 row.getInt("item"), row.getString("product_id"), row.getString("lot")));
+    }
+
+    /** The items that contain counted pieces of these lots, or of these products. */
+    public List<ItemReference> itemsWithPiecesOf(Collection<String> lotsAndProducts) {
+        return Sql.of("""
+                SELECT SUBSTRING(s.holder, 1, 5) AS ref, CAST(SUBSTRING(s.holder, 7) AS SIGNED) AS item
+                FROM rm_lot l JOIN rm_stock s ON s.lot = l.id WHERE (l.id IN (?) OR l.product_id IN (?)) AND s.holder LIKE '_____/%'""", lotsAndProducts, lotsAndProducts)
+                .list(session, row -> new ItemReference(row.getString("ref"), row.getInt("item")));
     }
 
     /** Those that overlap these parts. */

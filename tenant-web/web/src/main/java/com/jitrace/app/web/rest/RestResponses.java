@@ -93,7 +93,11 @@ public final class RestResponses {
             RecordingResult recorded, Language language, Map<MovementRefusal, List<String>> sent) {
         return switch (recorded) {
             case RecordingResult.Waiting waiting ->
-                accepted(submitted(waiting, language), waiting.outboxIds().getFirst());
+                waiting.outboxIds().isEmpty()
+                        ? Response.accepted(submitted(waiting, language)).build()
+                        : accepted(
+                                submitted(waiting, language),
+                                waiting.outboxIds().getFirst());
             case RecordingResult.NotRecorded not ->
                 refused(
                         "NOT_RECORDED",

@@ -6,7 +6,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 @Schema(name = "Submitted", description = "Written down and on its way to the chain")
 public record SubmissionAccepted(
-        @Schema(description = "Ask for each at /submissions/{id}")
+        @Schema(description = "Ask for each at /submissions/{id}. Empty for the reported sale of recalled items alone")
         List<Long> submissions,
 
         @Schema(description = "How many items it concerns") Optional<Integer> items,

@@ -61,7 +61,9 @@ class EpcisStepWaveSubmitter {
         // no marker is needed: what the use cases write before their submissions can be repeated
         try (DeferredCommit late = databases.commitLate(unitOfWork.user().organisation(), () -> {})) {
             EpcisStepRecorder.Attempt attempt = epcisStepRecorder.record(group);
-            if (attempt.submissions().isEmpty() && attempt.holds().isEmpty()) {
+            if (attempt.submissions().isEmpty()
+                    && attempt.holds().isEmpty()
+                    && attempt.warnings().isEmpty()) {
                 throw new IllegalStateException("event " + group.getFirst().place() + " of " + capture.id
                         + " was neither recorded nor refused");
             }
@@ -69,7 +71,9 @@ class EpcisStepWaveSubmitter {
                 EpcisCaptureRepository rows = capture.claim();
                 rows.hold(attempt.holds(), unitOfWork.now());
                 rows.warn(attempt.warnings(), unitOfWork.now());
-                if (attempt.holds().isEmpty()) {
+                if (attempt.holds().isEmpty() && attempt.submissions().isEmpty()) {
+                    finish(rows, group);
+                } else if (attempt.holds().isEmpty()) {
                     rows.markStepsSent(group, capture.revision());
                     captureJobRepository.insertSubmissions(attempt.submissions(), capture);
                 }
@@ -113,15 +117,18 @@ class EpcisStepWaveSubmitter {
 
             capturedEntryRepository.settle(submissions, entries, sole ? keys.getFirst() : "");
             capturedEntryRepository.share(sole ? List.of() : keys, submissions, unitOfWork.now());
-            rows.markStepsDone(done);
-            Set<Integer> unfinished = rows.placesWithOpenStep();
-            rows.countMoved(done.stream()
-                    .filter(step -> !unfinished.contains(step.place()))
-                    .count());
+            finish(rows, done);
             if (!refusal.isEmpty()) {
                 retry(rows, sending, done, refusal);
             }
         });
+    }
+
+    private static void finish(EpcisCaptureRepository rows, List<EpcisEventStep> done) {
+        rows.markStepsDone(done);
+        Set<Integer> unfinished = rows.placesWithOpenStep();
+        rows.countMoved(
+                done.stream().filter(step -> !unfinished.contains(step.place())).count());
     }
 
     private void retry(EpcisCaptureRepository rows, int sending, List<EpcisEventStep> done, String refusal) {

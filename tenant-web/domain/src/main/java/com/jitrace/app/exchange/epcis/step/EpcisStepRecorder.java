@@ -46,7 +46,8 @@ public class EpcisStepRecorder {
     private static final long JOINED_WITHIN_MILLIS = 60_000;
 
     /**
-     * Either all steps of a group are in these submissions, or none is recorded and some are held.
+     * Either all steps of a group are in these submissions, or none is recorded and some are held. Sales of recalled goods are recorded with a
+     * warning and without a submission.
      *
      * @param warnings of packs
      */

@@ -76,7 +76,9 @@ class PackRule implements MovementRule {
         for (SelectionBrandShare share : movement.shares()) {
             BrandPacks brand = enabledPackCache.of(share.party().tenant());
             brand.missing().stream()
-                    .filter(missing -> missing.enabled() && missing.stopOnFailure())
+                    .filter(missing -> missing.enabled()
+                            && missing.stopOnFailure()
+                            && !movement.input().alreadyHappened())
                     .forEach(judgement::refuseFor);
             Optional<BrandOwnRulePack> own = Optional.of(brand.own()).filter(rules -> areAsked(rules, movement));
             List<EnabledPack> retaining =

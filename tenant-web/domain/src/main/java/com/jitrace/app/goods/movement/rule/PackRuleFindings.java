@@ -102,7 +102,7 @@ final class PackRuleFindings {
     }
 
     MovementRuleResult ruling() {
-        if (refusals.isEmpty()) {
+        if (refusals.stream().allMatch(refusal -> input.alreadyHappened() && refusal.isStop())) {
             new TreeMap<>(input.values()).forEach((name, value) -> {
                 if (!value.isBlank() && !takenNames.contains(name)) {
                     refuse(BilingualText.of("packs.unknown-field", name));
@@ -119,7 +119,8 @@ final class PackRuleFindings {
                         .filter(brand -> isBusinessStep() || !brand.getValue().isEmpty())
                         .collect(Collectors.toMap(
                                 Map.Entry::getKey,
-                                brand -> new StepPackValuesDocument(step(brand.getKey()), brand.getValue()))));
+                                brand -> new StepPackValuesDocument(step(brand.getKey()), brand.getValue()))),
+                List.of());
     }
 
     private boolean isBusinessStep() {

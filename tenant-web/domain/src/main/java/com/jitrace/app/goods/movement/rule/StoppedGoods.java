@@ -2,12 +2,17 @@ package com.jitrace.app.goods.movement.rule;
 
 import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.chain.entry.BatchItems;
+import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
-/** Knows which of a brand's items it has stopped without recalling them. The holds implement it; call it in the brand's open database. */
+/** Knows which of a brand's items are stopped, apart from what its packs say. The holds implement it; call it in the brand's open database. */
 public interface StoppedGoods {
-
-    /** The stops of these items, which are of these products. An item with several has the gravest: lost, on hold, or with blocked parts. */
-    List<MovementObstacle> among(List<BatchItems> items, Set<String> products);
+    /**
+     * The stops of these items, which are of these products: recalls, then the gravest of a loss, a hold and a blocked part, then the expiry.
+     *
+     * @param saleDay at the place of a sale; an expiry stops nothing else
+     */
+    List<MovementObstacle> among(List<BatchItems> items, Set<String> products, Optional<LocalDate> saleDay);
 }

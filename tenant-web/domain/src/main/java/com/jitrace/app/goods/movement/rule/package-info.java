@@ -1,4 +1,4 @@
-/** Built-in rules for movements: gates, authorisations, the version of the rules, and unfinished, recalled, expired, withdrawn and owned goods.
+/** Built-in rules for movements: gates, authorisations, the version of the rules, and unfinished, stopped, withdrawn and owned goods.
  *
  * <p>movement → <b>rule</b> → refusal
  */

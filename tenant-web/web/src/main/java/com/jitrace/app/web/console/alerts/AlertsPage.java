@@ -48,7 +48,13 @@ public class AlertsPage {
                         FAR_REGISTRATION,
                         FAR_CHECK_REGISTRATION,
                         UNRELEASED_REGISTRATION -> "twin";
-                case DIVERSION, SALES_ABROAD, REFUSED_ATTEMPT, FOREIGN_RETURN, HELD_GOODS_SOLD, ENDED_PARTNER -> "turn";
+                case DIVERSION,
+                        SALES_ABROAD,
+                        REFUSED_ATTEMPT,
+                        FOREIGN_RETURN,
+                        HELD_GOODS_SOLD,
+                        STOPPED_GOODS_SOLD,
+                        ENDED_PARTNER -> "turn";
                 case NOT_ARRIVED,
                         IMPLAUSIBLE_WAY,
                         LATE_SHIPMENT,

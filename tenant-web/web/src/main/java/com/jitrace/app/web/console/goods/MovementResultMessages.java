@@ -55,7 +55,9 @@ public class MovementResultMessages {
             warnOf(waiting.findings());
             return consolePageContext.go(
                     page,
-                    "goods.recorded." + act,
+                    waiting.outboxIds().isEmpty() && waiting.items() > 0
+                            ? "goods.recorded.off-chain"
+                            : "goods.recorded." + act,
                     waiting.items(),
                     waiting.unit().map(RecordingResult.Unit::label).orElse(""));
         }

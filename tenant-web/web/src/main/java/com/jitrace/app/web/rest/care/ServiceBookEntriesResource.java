@@ -106,8 +106,8 @@ public class ServiceBookEntriesResource {
             description = """
             Only for an item whose dealer records nothing.
 
-            The chain takes no sale of a recalled item. A workshop can write into its service book without one, but \
-            cannot replace a part of it.\
+            The chain takes no sale of a recalled item, so only its brand gets the report. A workshop can write into \
+            its service book without a sale, but cannot replace a part of it.\
             """)
     public void reportSale(WorkshopSale request) {
         AfterSalesRefusalResponses.requireDone(workshopSaleReportingService.report(

@@ -27,6 +27,10 @@ public record OwnableItemResponse(
         @Schema(description = "The state as a sentence") String headline,
         @Schema(description = "What to do, as a sentence") String advice,
         @Schema(description = "Further sentences") List<String> notes,
+
+        @Schema(description = "Whether the item's page warns beside its state, for example of a hold")
+        boolean warned,
+
         @Schema(description = "The brand's name") String brand,
 
         @Schema(description = "Whether a sale is recorded; if not, a claim needs the place and day of the purchase")

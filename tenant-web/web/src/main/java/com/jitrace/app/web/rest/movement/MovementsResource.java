@@ -137,7 +137,10 @@ public class MovementsResource {
 
             `at` gives the time of the sale, as ISO 8601 or milliseconds since 1970, up to 71 hours ago. If two \
             tills sell an item at the same moment, both may get 202. The chain then refuses one of the submissions \
-            with `STATE`.\
+            with `STATE`.
+
+            A sale of stopped goods is refused, unless it was more than a minute ago. It is then recorded with the \
+            finding `capture.sold-stopped`, or `capture.sold-recalled` for items that stay off the chain.\
             """)
     @RequestBody(content = @Content(example = """
             {"codes": ["7F3KQXSJM1BPHGQSPCDN"], "region": "DE-HH", "city": "Hamburg"}

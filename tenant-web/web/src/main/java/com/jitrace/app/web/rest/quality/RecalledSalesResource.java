@@ -46,7 +46,8 @@ public class RecalledSalesResource {
     @Operation(
             operationId = "listRecalledSales",
             summary = "List the recalled items whose sale you recorded",
-            description = "Up to 5,000 sales for each brand.")
+            description =
+                    "Up to 5,000 sales for each brand. A brand also gets those that its partners reported after the recall.")
     public List<RecalledSaleAnswer> all() {
         SignedInUser who = user.required();
         return Stream.concat(

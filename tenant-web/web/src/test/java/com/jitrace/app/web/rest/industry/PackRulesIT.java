@@ -313,6 +313,25 @@ class PackRulesIT {
         brand.admin.record("sales", cycles.items(0, 0).in("DE-HH"));
     }
 
+    @Test
+    void aSaleThatHasAlreadyHappenedIsRecordedAlsoWhileItsPackFailsOrIsMissing() {
+        TestBrand brand = TestBrand.fresh("Belated");
+        Batch cycles = brand.released(brand.product("Cycle"), 2);
+        brand.admin.post("packs/bike", ON.and("stopOnFailure", true)).expect(200);
+        brand.admin.record(
+                "products",
+                Body.of("gtin", cycles.gtin()).and("name", "Cycle").and("attributes", Body.of("bike.frame", "broken")));
+        long earlier = APPLICATION.clock().millis() - 120_000;
+
+        brand.admin.record("sales", cycles.items(0, 0).in("DE-HH").and("at", earlier));
+        renamePack(brand);
+        brand.admin.record("sales", cycles.items(1, 1).in("DE-HH").and("at", earlier));
+
+        APPLICATION.settleAndPublish();
+        assertThat(brand.admin.get("alerts").text())
+                .contains("STOPPED_GOODS_SOLD", "sold-pack-rule", "sold-pack-missing");
+    }
+
     private static void releaseGoods(TestBrand brand, String pack) {
         String approval = brand.admin
                 .send("POST", "packs/" + pack + "/releases")

@@ -86,7 +86,9 @@ class PartnerStepsIT {
         assertThat(List.of(place(0, "CN-4405"), place(0, "CN-4403"))).containsExactly("MATCH", "MISMATCH");
 
         Body transfer = Body.codes(number("01").toLowerCase(Locale.ROOT)).and("to", SHENZHEN);
-        assertThat(BRAND.admin.post("shipments", transfer).faults()).containsExactly("capture.under-way");
+        Reply twice = BRAND.admin.post("shipments", transfer);
+        assertThat(twice.faults()).containsExactly("capture.under-way");
+        assertThat(twice.text()).contains("on the way to 汕头金叶");
         assertThat(BRAND.user.record("partner-transfers", transfer).getInt("items"))
                 .isEqualTo(6);
 
@@ -270,6 +272,11 @@ class PartnerStepsIT {
         assertThat(notifications(BRAND.organisation, Role.BRAND_ADMIN)).containsOnlyOnce("workshop.sale");
 
         BRAND.approved("recalls", bottles.items(1, 1).and("reason", "Seal").and("remedy", "Have it replaced"));
+        workshop.distributor
+                .post("service-entries/sales", sale.and("code", bottles.code(1)))
+                .expect(204);
+        APPLICATION.settleAndPublish();
+        assertThat(chased(BRAND.admin)).containsExactly(SHANTOU + " 1-1 汕头市");
         workshop.distributor
                 .post("service-entries", entry.and("code", bottles.code(1)))
                 .expect(204);

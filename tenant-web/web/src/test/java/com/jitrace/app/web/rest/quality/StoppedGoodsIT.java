@@ -10,6 +10,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.Reply;
@@ -156,6 +157,18 @@ class StoppedGoodsIT {
         });
         BRAND.admin.post("holds/" + hold + "/lifts", Body.EMPTY).expect(204);
         assertThat(alerts()).isEmpty();
+    }
+
+    @Test
+    void theOwnersAppWarnsWhereTheVerdictDoes() {
+        BRAND.user.record("sales", juice.items(0, 1).in(TestPartner.REGION));
+        hold(juice.items(0, 0));
+
+        assertThat(List.of(0, 1))
+                .map(item -> ApiClient.VISITOR
+                        .read("items/" + juice.gtin() + "/" + juice.code(item) + "/owner")
+                        .getBoolean("warned", false))
+                .containsExactly(true, false);
     }
 
     @Test
