@@ -64,7 +64,7 @@ public class RecalledItemFinder {
         List<Found> sorted = all.stream()
                 .sorted(Comparator.comparing((Found one) -> one.hull().ref())
                         .thenComparing(one -> one.words().toString())
-                        .thenComparing(one -> one.span().first()))
+                        .thenComparingInt(one -> one.span().first()))
                 .toList();
         List<Found> merged = new ArrayList<>();
         for (Found next : sorted) {

@@ -278,9 +278,7 @@ class RecallListsIT {
         brand.user.record("steps", pumps.items(0, 1).and("step", "x.look"));
 
         shipEveryOther(brand, pumps, 0, 4_990);
-        long begun = System.nanoTime();
         assertThat(stopped(brand.clerk, pumps)).hasSize(10_009).doesNotContain(pumps.code(0));
-        System.out.println("MEASURED " + (System.nanoTime() - begun) / 1e9);
 
         shipEveryOther(brand, pumps, 4_990, 5_005);
         assertThat(stoppedAMinuteLater(brand, pumps)).containsExactly(pumps.code(1));
