@@ -56,7 +56,10 @@ async function fetched(url, tries = 1) {
   if (response.ok) return response.body;
   await response.body?.cancel();
   if (response.status === 404) return undefined;
-  if (response.status === 403) throw Object.assign(ending(UNREADABLE, `${url} answers 403`), { forbidden: true });
+  if (response.status === 403) {
+    const advice = "A closed chain is replayed by chain.jar verify with an auditor's token.";
+    throw Object.assign(ending(UNREADABLE, `${url} answers 403. ${advice}`), { forbidden: true });
+  }
   if (response.status !== 503 || tries === BUSY_TRIES_MAX) throw ending(UNREADABLE, `${url} answers ${response.status}`);
   await new Promise(resolve => setTimeout(resolve, BUSY_PAUSE_MILLIS));
   return fetched(url, tries + 1);
