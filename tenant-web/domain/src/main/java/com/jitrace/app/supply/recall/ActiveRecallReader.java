@@ -7,6 +7,7 @@ import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.RecallScope;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
@@ -21,6 +22,7 @@ class ActiveRecallReader {
     private final RecallAnswerRepository recallAnswerRepository;
     private final RecallQueries recallQueries;
     private final UnitRepository unitRepository;
+    private final RecalledSaleOffChainFinder recalledSaleOffChainFinder;
 
     @Inject
     ActiveRecallReader(
@@ -29,7 +31,9 @@ class ActiveRecallReader {
             ChainReferencedDocumentRepository chainReferencedDocumentRepository,
             RecallAnswerRepository recallAnswerRepository,
             RecallQueries recallQueries,
-            UnitRepository unitRepository) {
+            UnitRepository unitRepository,
+            RecalledSaleOffChainFinder recalledSaleOffChainFinder) {
+        this.recalledSaleOffChainFinder = recalledSaleOffChainFinder;
         this.readModelQueries = readModelQueries;
         this.recalledGoodsNames = recalledGoodsNames;
         this.chainReferencedDocumentRepository = chainReferencedDocumentRepository;
@@ -56,10 +60,21 @@ class ActiveRecallReader {
                 recall.id(),
                 recalledGoodsNames.subject(scope),
                 chainReferencedDocumentRepository.document(first.doc()).map(RecallNotice::of),
-                new RecallAffectedItemFinder(recallQueries, unitRepository, readModelQueries)
-                        .of(scope)
-                        .orElse(RecallImpact.NOTHING),
+                impact(scope),
                 answers,
                 recall.liftedItems());
+    }
+
+    private RecallImpact impact(RecallScope scope) {
+        RecallAffectedItemFinder finder = new RecallAffectedItemFinder(recallQueries, unitRepository, readModelQueries);
+        RecallImpact impact = finder.of(scope).orElse(RecallImpact.NOTHING);
+        List<RecalledSaleOffChainFinder.Open> sales = recalledSaleOffChainFinder.of("");
+        Map<String, BitSet> covered = sales.isEmpty() ? Map.of() : finder.indices(scope);
+        for (RecalledSaleOffChainFinder.Open open : sales) {
+            BitSet items = (BitSet) open.items().clone();
+            items.and(covered.getOrDefault(open.sale().ref(), new BitSet()));
+            impact = impact.withSale(open.sale().seller(), open.sale().region(), items.cardinality());
+        }
+        return impact;
     }
 }

@@ -66,6 +66,18 @@ public record RecallImpact(
                 .collect(Collectors.toMap(one -> one.getKey().to(), Map.Entry::getValue, Long::sum));
     }
 
+    /** Counts items as sold that the chain still has in their seller's stock. */
+    RecallImpact withSale(String seller, String region, long count) {
+        long moved = Math.min(count, held.getOrDefault(seller, 0L));
+        if (moved == 0) {
+            return this;
+        }
+        Map<String, Long> left = plus(held, seller, -moved);
+        left.remove(seller, 0L);
+        return new RecallImpact(
+                items, notReleased, onTheWay, builtIn, cancelled, left, shipped, plus(sold, region, moved));
+    }
+
     /** Adds the items {@code first} to {@code last} of a run. */
     RecallImpact and(ItemStateRun run, int first, int last) {
         long count = Math.min(run.last(), last) - Math.max(run.first(), first) + 1L;

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.recall.RecallAnswerService;
+import com.jitrace.app.supply.recall.RecallImpact;
+import com.jitrace.app.supply.recall.RecallService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestRules;
 import com.jitrace.app.web.testing.ApiClient;
@@ -85,6 +88,18 @@ class LateSalesOfStoppedGoodsIT {
         assertThat(answer.getInt("items")).isEqualTo(3);
         assertThat(List.of(milk.state(0), milk.state(1), milk.state(2))).containsExactly("SOLD", "RECALLED", "SOLD");
         assertThat(chased(SHOP.distributor)).containsExactly(SHOP.party + " 1 ");
+        RecallImpact onItsPage = BRAND.organisation.as(
+                Role.BRAND_ADMIN,
+                () -> APPLICATION
+                        .the(RecallAnswerService.class)
+                        .progress(APPLICATION
+                                .the(RecallService.class)
+                                .published()
+                                .getFirst()
+                                .id())
+                        .orElseThrow()
+                        .effect());
+        assertThat(List.of(onItsPage.soldItems(), onItsPage.heldItems())).containsExactly(1L, 0L);
     }
 
     @Test
