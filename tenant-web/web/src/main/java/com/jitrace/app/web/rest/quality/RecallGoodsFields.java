@@ -22,13 +22,13 @@ public interface RecallGoodsFields extends RequestWithAlternatives {
     @Schema(description = "The last item of the range")
     Optional<Integer> last();
 
-    @Schema(description = "All items of this product; used without lot, unit and batch")
+    @Schema(description = "All items of this product, or with lot only its lot; used without unit and batch")
     Optional<String> product();
 
     @Override
     default Set<String> unused(Set<String> sent) {
         if (sent.contains("lot")) {
-            return Set.of("unit", "batch", "first", "last", "product");
+            return Set.of("unit", "batch", "first", "last");
         }
         if (sent.contains("unit")) {
             return Set.of("batch", "first", "last", "product");

@@ -166,6 +166,18 @@ class PrintedLotsIT {
     }
 
     @Test
+    void aRecallOfALotCanKeepToOneProduct() {
+        Batch coffee = BRAND.issued(BRAND.product("Coffee"), 1);
+        BRAND.user.record("releases", coffee.all().and("lot", lot("A")));
+        BRAND.user.record("releases", tea.items(0, 1).and("lot", lot("A")));
+
+        BRAND.approved("recalls", recall(Body.of("lot", lot("A")).and("product", tea.product())));
+
+        assertThat(recalled()).containsExactly(0, 1);
+        assertThat(coffee.state(0)).isEqualTo("OPEN");
+    }
+
+    @Test
     void onePersonCannotPutGoodsIntoARecalledLot() {
         BRAND.user.record("releases", tea.items(0, 1).and("lot", lot("A")));
         BRAND.user.record("releases", tea.items(2, 9));
