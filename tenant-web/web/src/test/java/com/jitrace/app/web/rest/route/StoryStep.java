@@ -6,6 +6,7 @@ import com.jitrace.app.exchange.epcis.format.ExtensionNamespaces;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,7 +20,8 @@ import java.util.stream.Collectors;
  * @param other the lot, the case, the addressee, the pack's step, or ""
  * @param source the partner for which the brand records it, or ""
  */
-record StoryStep(Kind kind, Batch batch, List<String> labels, String other, Map<String, String> values, String source) {
+public record StoryStep(
+        Kind kind, Batch batch, List<String> labels, String other, Map<String, String> values, String source) {
     private static final String REGION = "DE-HH";
 
     StoryStep(Kind kind, Batch batch, List<String> labels, String other, Map<String, String> values) {
@@ -27,7 +29,7 @@ record StoryStep(Kind kind, Batch batch, List<String> labels, String other, Map<
     }
 
     /** In the order of an ordinary life. */
-    enum Kind {
+    public enum Kind {
         RELEASE("releases", "lot", "commissioning"),
         PACK("packings", "sscc", "packing"),
         SHIP("shipments", "to", "shipping"),
@@ -41,7 +43,7 @@ record StoryStep(Kind kind, Batch batch, List<String> labels, String other, Map<
 
         static final List<Kind> OF_A_LIFE = List.of(RELEASE, PACK, SHIP, RECEIVE, STEP, SELL, RETURN);
 
-        final String resource;
+        public final String resource;
         private final String field;
         private final String bizStep;
 
@@ -51,21 +53,25 @@ record StoryStep(Kind kind, Batch batch, List<String> labels, String other, Map<
             this.bizStep = bizStep;
         }
 
-        String act() {
+        public String act() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }
 
-    Body command() {
+    public Body command() {
         Body body = Body.of("codes", labels).in(REGION);
         body = other.isEmpty() ? body : body.and(kind.field, other);
         return values.isEmpty() ? body : body.and("attributes", withValues(Body.EMPTY, ""));
     }
 
     String table() {
+        return table(TestRoute.APPLICATION.clock().instant());
+    }
+
+    public String table(Instant time) {
         Map<String, String> cells = new TreeMap<>(values);
         cells.put("region", REGION);
-        cells.put("time", TestRoute.APPLICATION.clock().instant().toString());
+        cells.put("time", time.toString());
         if (!other.isEmpty()) {
             cells.put(kind == Kind.PACK ? "into" : kind.field, other);
         }
@@ -75,12 +81,16 @@ record StoryStep(Kind kind, Batch batch, List<String> labels, String other, Map<
     }
 
     Body event() {
+        return event(TestRoute.APPLICATION.clock().instant());
+    }
+
+    public Body event(Instant time) {
         List<String> epcs = labels.stream()
                 .map(label -> Epc.HOST + (Sscc.isMeant(label) ? "/00/" : "/01/" + batch.gtin() + "/21/") + label)
                 .toList();
         Body event = withValues(Body.of("type", "ObjectEvent"), "jitrace:")
                 .and("action", "OBSERVE")
-                .and("eventTime", TestRoute.APPLICATION.clock().instant().toString())
+                .and("eventTime", time.toString())
                 .and("eventTimeZoneOffset", "+01:00")
                 .and("bizStep", kind.bizStep)
                 .and("readPoint", Body.of("id", EpcisEvent.REGION_URN + REGION))
@@ -91,7 +101,10 @@ record StoryStep(Kind kind, Batch batch, List<String> labels, String other, Map<
                     List.of(Body.of("type", "owning_party").and("source", EpcisEvent.PARTY_URN + source)));
         }
         return switch (kind) {
-            case RELEASE -> event.and("action", "ADD").and("ilmd", Body.of("cbvmda:lotNumber", other));
+            case RELEASE ->
+                other.isEmpty()
+                        ? event.and("action", "ADD")
+                        : event.and("action", "ADD").and("ilmd", Body.of("cbvmda:lotNumber", other));
             case PACK ->
                 event.and("type", "AggregationEvent").and("action", "ADD").and("parentID", Epc.HOST + "/00/" + other);
             case SHIP, PARTNER_TRANSFER ->
@@ -104,7 +117,7 @@ record StoryStep(Kind kind, Batch batch, List<String> labels, String other, Map<
         };
     }
 
-    static Body document(Body... events) {
+    public static Body document(Body... events) {
         return Body.of("@context", List.of(ExtensionNamespaces.CONTEXT, Body.of("jitrace", "urn:jitrace:epcis:")))
                 .and("type", "EPCISDocument")
                 .and("schemaVersion", "2.0")
