@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestRules;
+import com.jitrace.app.web.rest.route.StoryStep;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.Reply;
@@ -14,6 +15,7 @@ import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -85,6 +87,19 @@ class LastTestCountsIT {
                 row(2, "x.bench", ago(35 * day), "17"));
 
         assertThat(outcomes(3)).containsExactly("no stopped", "no stopped", "yes shipped");
+    }
+
+    @Test
+    void aPassOfLastMonthThatComesByEpcisDoesNotOutrankAFailure() {
+        upload("code,step,at,x.bar", row(0, "x.bench", ago(30), "11"));
+        Body pass = new StoryStep(
+                        StoryStep.Kind.STEP, pumps, pumps.codes().subList(0, 2), "x.bench", Map.of("x.bar", "17"), "")
+                .event(APPLICATION.clock().instant().minus(Duration.ofDays(30)));
+
+        BRAND.admin.post("/epcis/capture", StoryStep.document(pass)).expect(202);
+        APPLICATION.settleAndPublish();
+
+        assertThat(outcomes(2)).containsExactly("no stopped", "yes shipped");
     }
 
     @Test
