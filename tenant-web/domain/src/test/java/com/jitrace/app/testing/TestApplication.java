@@ -102,7 +102,7 @@ public final class TestApplication {
     }
 
     /** Otherwise {@link #settle()} would look into the outbox of each organisation of each earlier test. The operators stay. */
-    void leaveOrganisations() {
+    public void leaveOrganisations() {
         the(OrganisationDirectory.class).all().stream()
                 .filter(one -> one.kind() != Organisation.Kind.OPERATOR && !shared.contains(one.id()))
                 .forEach(one -> left.add(one.id()));

@@ -1,49 +1,113 @@
 package com.jitrace.app.web.rest.lives;
 
-import com.jitrace.app.web.testing.Batch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /** What a person with a notebook would know about an item. */
 final class ModelItem {
-    final Batch batch;
-    final int index;
-    final String lot;
-
-    /** The party that holds it, has sent it, or has sold it. */
-    String holder;
-
-    /** The party that it is on its way to, or "". */
-    String addressee = "";
-
-    boolean sold;
-    boolean packed;
-
-    /** The case that it is or was in, or "". */
-    String box = "";
-
-    /** The code of the part in it, or "". */
-    String part = "";
-
-    ModelItem(Batch batch, int index, String lot, String holder) {
-        this.batch = batch;
-        this.index = index;
-        this.lot = lot;
-        this.holder = holder;
+    enum Status {
+        ISSUED,
+        CANCELLED,
+        RELEASED,
+        SOLD,
+        BUILT_IN
     }
 
-    String code() {
-        return batch.code(index);
+    /** Its product also tells its maker. */
+    record Lot(Kind kind, String number) {}
+
+    final Step.Name name;
+    Status status = Status.ISSUED;
+
+    /** The number of its lot, or "". */
+    String number = "";
+
+    /** The lots that were printed on its labels, oldest first. */
+    final List<String> printed = new ArrayList<>();
+
+    /** The party that holds it, has sent it, or has sold it. */
+    Party holder = Party.NOBODY;
+
+    Party addressee = Party.NOBODY;
+
+    /** The party to which the brand had sent it before ordering it back. That party lists it until it has arrived. */
+    Party formerAddressee = Party.NOBODY;
+
+    /** All that have had it, oldest first. */
+    final List<Party> holders = new ArrayList<>();
+
+    boolean packed;
+    boolean wasPacked;
+    boolean stolen;
+    boolean failedInspection;
+
+    /** Whether it came into being at the bench, without a release. */
+    boolean madeAtBench;
+
+    /** Whether each test was passed, by the minute in which it was made. */
+    final NavigableMap<Integer, Boolean> tests = new TreeMap<>();
+
+    final List<ModelItem> parts = new ArrayList<>();
+
+    /** How many such events tell of it, also those that were corrected. */
+    int commissionings;
+
+    int sales;
+
+    int returns;
+
+    ModelItem(Step.Name name) {
+        this.name = name;
+    }
+
+    Kind kind() {
+        return name.kind();
+    }
+
+    Lot lot() {
+        return new Lot(kind(), number);
+    }
+
+    String printedNumber() {
+        return printed.isEmpty() ? "" : printed.getLast();
+    }
+
+    boolean exists() {
+        return status != Status.ISSUED && status != Status.CANCELLED;
     }
 
     boolean isInStock() {
-        return !sold && addressee.isEmpty();
+        return status == Status.RELEASED && addressee == Party.NOBODY;
+    }
+
+    boolean isInStockOf(Party party) {
+        return isInStock() && holder == party;
     }
 
     boolean isUnderWay() {
-        return !addressee.isEmpty();
+        return addressee != Party.NOBODY;
+    }
+
+    boolean hasFailedTest() {
+        return !tests.isEmpty() && !tests.lastEntry().getValue();
+    }
+
+    boolean goesBackTo(Party party) {
+        return party == Party.BRAND || (holders.contains(party) && holders.indexOf(party) < holders.indexOf(holder));
+    }
+
+    void arriveAt(Party party) {
+        status = Status.RELEASED;
+        holder = party;
+        addressee = Party.NOBODY;
+        formerAddressee = Party.NOBODY;
+        holders.add(party);
     }
 
     @Override
     public String toString() {
-        return batch.ref() + "/" + index;
+        return name.toString();
     }
 }
