@@ -34,7 +34,7 @@ final class PlannedStep {
     /** The day of a reported sale that is older than an entry may be. */
     final Optional<LocalDate> earlierDay;
 
-    /** The time of an own step that is older than an entry may be. */
+    /** The time of a business step that is older than an entry may be. */
     private final Optional<Instant> earlierTime;
 
     /** Whether it is a sale that is reported afterwards: for a partner, or by a till that was offline. */
@@ -79,7 +79,7 @@ final class PlannedStep {
         this.earlierDay = step.where()
                 .filter(place -> step.isReportedSale() && !MovementTimeLimits.isRecent(stated, now))
                 .map(place -> TimeZones.day(stated, place.region()));
-        this.earlierTime = step.isOwnStep() && !MovementTimeLimits.isRecent(stated, now)
+        this.earlierTime = action instanceof MovementAction.PackStep && !MovementTimeLimits.isRecent(stated, now)
                 ? Optional.of(Instant.ofEpochMilli(stated))
                 : Optional.empty();
         this.at = earlierDay.isPresent() || earlierTime.isPresent() ? now : stated;

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param values by {@code pack.attribute}
  */
 public record StepPackValuesDocument(String step, Map<String, String> values) {
-    /** The value with the time of a brand's own step that is older than an entry's time may be. No field can have this name. */
+    /** The value with the time of a business step that is older than an entry's time may be. No field can have this name. */
     public static final String MADE_AT = "x.made_at";
 
     public StepPackValuesDocument {

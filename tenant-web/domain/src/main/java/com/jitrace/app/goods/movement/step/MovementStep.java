@@ -45,19 +45,11 @@ public record MovementStep(
 
     /** Whether it is a sale that a partner has reported, which may have been long ago. */
     public boolean isReportedSale() {
-        return isReportedSale(action);
-    }
-
-    private static boolean isReportedSale(MovementAction action) {
         return action instanceof MovementAction.Sell(boolean forPartner) && forPartner;
     }
 
     /** Whether it is one of a brand's own steps, such as a test. */
     public boolean isOwnStep() {
-        return isOwnStep(action);
-    }
-
-    private static boolean isOwnStep(MovementAction action) {
         return action instanceof MovementAction.PackStep step && step.name().startsWith(BrandOwnRulePack.PACK + ".");
     }
 
@@ -67,7 +59,8 @@ public record MovementStep(
     }
 
     public static boolean mayBeOld(MovementAction action) {
-        return isReportedSale(action) || isOwnStep(action);
+        return action instanceof MovementAction.PackStep
+                || (action instanceof MovementAction.Sell sale && sale.forPartner());
     }
 
     /** Sorts packings that came in any order so that each unit is filled before it is packed. Other steps keep their order. */

@@ -51,6 +51,7 @@ record PossibleSteps(Books books) {
             case PRINT -> item -> item.kind().isOwn() && (item.status == Status.ISSUED || item.isInStock());
             case CANCEL, RELEASE, RELEASE_AS_LOT -> item -> item.kind().isOwn() && item.status == Status.ISSUED;
             case DELIVER -> item -> !item.kind().isOwn() && item.status == Status.ISSUED;
+            // the manual does not say whether an item may leave a held lot
             case ASSIGN_LOT ->
                 item -> item.kind().isOwn()
                         && item.exists()

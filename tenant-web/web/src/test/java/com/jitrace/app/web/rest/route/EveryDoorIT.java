@@ -23,6 +23,10 @@ import com.jitrace.app.web.testing.TestPartner;
 import com.jitrace.rules.TestSeed;
 import com.jitrace.rules.TestSize;
 import com.jitrace.spi.connector.TradeDocument;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -203,6 +207,45 @@ class EveryDoorIT {
                         "release pack pack ship ship receive pack ship ship receive sell",
                         "release pack pack ship ship receive pack ship ship receive",
                         "release pack ship ship receive"));
+    }
+
+    @Test
+    void aDealersSaleOfLastMonthKeepsItsDayInEpcis() {
+        String dealer = silentDealer("Slow dealer");
+        Batch lamp = BRAND.released(BRAND.product("Lamp"), 1);
+        BRAND.admin.record("shipments", lamp.all().and("to", dealer));
+        LocalDate day = LocalDate.now(APPLICATION.clock()).minusDays(30);
+        Body sale = new StoryStep(Kind.PARTNER_SALE, lamp, lamp.codes(), "", Map.of(), dealer)
+                .event(day.atTime(12, 0).toInstant(ZoneOffset.UTC));
+
+        assertThat(settled(StoryDoors.capture(BRAND.admin, sale))).isEqualTo("recorded []");
+
+        assertThat(lamp.verdict(0).getJsonObject("sale").getString("date")).isEqualTo(day.toString());
+    }
+
+    @Test
+    void aPassedInspectionOfLastMonthDoesNotOutrankAFailedOne() {
+        Batch bikes = issued(2, Body.of("bike.frame", "steel"));
+        BRAND.admin.record("releases", bikes.all());
+        Instant lastMonth = APPLICATION.clock().instant().minus(Duration.ofDays(30));
+        BRAND.admin.record("steps", inspection(bikes, bikes.codes(), "no").command());
+
+        assertThat(settled(StoryDoors.capture(
+                        BRAND.admin,
+                        inspection(bikes, List.of(bikes.code(0)), "yes").event(lastMonth))))
+                .isEqualTo("recorded []");
+        BRAND.admin.record(
+                "steps",
+                inspection(bikes, List.of(bikes.code(1)), "yes").command().and("at", lastMonth.toString()));
+
+        assertThat(BRAND.admin.post("sales", bikes.all().in("DE-HH")).faultsWithSubjects())
+                .containsExactly(bikes.ref() + "/0-1 bike.failed");
+        BRAND.admin.record("steps", inspection(bikes, bikes.codes(), "yes").command());
+        BRAND.admin.record("sales", bikes.all().in("DE-HH"));
+    }
+
+    private static StoryStep inspection(Batch bikes, List<String> codes, String passed) {
+        return new StoryStep(Kind.STEP, bikes, codes, "bike.inspect", Map.of("bike.passed", passed));
     }
 
     private static String silentDealer(String name) {
