@@ -3,6 +3,7 @@ package com.jitrace.app.goods.unit;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.sync.outbox.PreSubmitDataTransfer;
 import com.jitrace.app.sync.readmodel.UnitRepository;
@@ -15,10 +16,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Copies the labels of shipped units to the addressee before the shipment can reach the chain, so that a crash cannot lose them. */
 @ApplicationScoped
 public class ShippedUnitLabelCopier implements PreSubmitDataTransfer {
+    private record Leg(OrganisationId source, String addressee) {}
+
     private final UnitLabelRepository unitLabelRepository;
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
@@ -46,15 +50,20 @@ public class ShippedUnitLabelCopier implements PreSubmitDataTransfer {
 
     @Override
     public void deliver(OrganisationId from, OrganisationId tenant, List<Statement> statements) {
-        Map<String, List<String>> unitsByAddressee = new LinkedHashMap<>();
+        Map<Leg, List<String>> unitsByLeg = new LinkedHashMap<>();
         for (Statement statement : statements) {
             if (statement instanceof ShipStatement ship && ship.goods() instanceof EventGoods.OfUnit unit) {
-                unitsByAddressee
-                        .computeIfAbsent(ship.to(), to -> new ArrayList<>())
-                        .add(unit.unit());
+                // when a brand orders a partner's stock away, only that partner knows the cases that it has packed
+                Stream.concat(
+                                Stream.of(from),
+                                ship.from().flatMap(organisationDirectory::partyById).map(Party::organisation).stream())
+                        .distinct()
+                        .forEach(source -> unitsByLeg
+                                .computeIfAbsent(new Leg(source, ship.to()), first -> new ArrayList<>())
+                                .add(unit.unit()));
             }
         }
-        unitsByAddressee.forEach((to, units) -> copy(from, units, to));
+        unitsByLeg.forEach((leg, units) -> copy(leg.source(), units, leg.addressee()));
     }
 
     /** Copies the SSCCs of shipped units, and of the units inside them, to the addressee. */

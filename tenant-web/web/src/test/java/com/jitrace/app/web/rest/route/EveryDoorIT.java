@@ -248,6 +248,21 @@ class EveryDoorIT {
         return new StoryStep(Kind.STEP, bikes, codes, "bike.inspect", Map.of("bike.passed", passed));
     }
 
+    @Test
+    void aCaseThatAnEndedPartnerPackedIsReceivedByItsLabel() {
+        TestPartner ending = BRAND.newPartner("Ending");
+        ending.authorise(TestPartner.scope("receive", "pack"));
+        Batch lamps = BRAND.released(BRAND.product("Lamp"), 2);
+        String box = Sscc.withCheck("34012345550000001").value();
+        ending.holds(lamps.all());
+        ending.distributor.record("packings", lamps.all().and("sscc", box).in("DE-HH"));
+
+        BRAND.admin.record("tiers/" + ending.party + "/endings", Body.of("stockTo", SHOP.party));
+
+        SHOP.distributor.record("receipts", Body.codes(box).in("DE-HH"));
+        assertThat(lamps.acts(1)).endsWith("receive");
+    }
+
     private static String silentDealer(String name) {
         Reply admitted = BRAND.admin.post(
                 "tiers", Body.of("name", name).and("preset", "DISTRIBUTOR").and("places", List.of("DE")));
