@@ -2,6 +2,7 @@ package com.jitrace.app.web.rest.lives;
 
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.rest.lives.StoryShrinker.Failure;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +14,9 @@ import java.util.stream.IntStream;
 /** Tells stories with the same company-wide steps in a new company, turn by turn, and compares the answer to each step with the books. */
 final class Telling {
     private static final TestApplication APPLICATION = TestApplication.running();
+
+    /** The tills' list may be a minute behind. After ten minutes without a block, verdicts would call their record stale. */
+    private static final Duration CATCHING_UP = Duration.ofMinutes(2);
 
     /** A step of one story, or a company-wide step of all. */
     private record Sent(Step step, List<Life> lives, Errand errand) {}
@@ -29,7 +33,8 @@ final class Telling {
         for (int turn = 1; turn <= Story.TURNS; turn++) {
             take(turn);
         }
-        company.begin(Story.TURNS + 1);
+        APPLICATION.clock().move(CATCHING_UP);
+        APPLICATION.settleAndPublish();
     }
 
     private void take(int turn) {
