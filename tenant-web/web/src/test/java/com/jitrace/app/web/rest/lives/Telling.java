@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 final class Telling {
     private static final TestApplication APPLICATION = TestApplication.running();
 
-    /** The tills' list may be a minute behind. After ten minutes without a block, verdicts would call their record stale. */
+    /** The tills' list may be a minute behind. */
     private static final Duration CATCHING_UP = Duration.ofMinutes(2);
 
     /** A step of one story, or a company-wide step of all. */
@@ -34,6 +34,8 @@ final class Telling {
             take(turn);
         }
         APPLICATION.clock().move(CATCHING_UP);
+        // the test's chain makes no empty blocks, and verdicts from an old block are in doubt
+        company.brand.product("Latest");
         APPLICATION.settleAndPublish();
     }
 
