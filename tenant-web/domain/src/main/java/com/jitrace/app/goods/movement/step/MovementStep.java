@@ -55,7 +55,12 @@ public record MovementStep(
 
     /** Whether it may be older than an entry's time may be. Its entry then has the present time, and commits to the earlier one. */
     public boolean mayBeOld() {
-        return isReportedSale() || isOwnStep();
+        return mayBeOld(action);
+    }
+
+    public static boolean mayBeOld(MovementAction action) {
+        return action instanceof MovementAction.PackStep
+                || (action instanceof MovementAction.Sell sale && sale.forPartner());
     }
 
     /** Sorts packings that came in any order so that each unit is filled before it is packed. Other steps keep their order. */
