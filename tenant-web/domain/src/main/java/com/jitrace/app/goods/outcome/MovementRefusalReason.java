@@ -53,6 +53,8 @@ public enum MovementRefusalReason {
     EXPIRED,
     /** They are to get another lot, and their present one is recalled. */
     LOT_RECALLED,
+    /** They are to get another lot, and their present one is on hold. */
+    LOT_HELD,
 
     /** They are to be released with a lot, and {@link MovementObstacle#other} is the one on their labels. */
     OTHER_PRINTED_LOT,

@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.supply.trace.TraceService;
 import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -61,6 +62,7 @@ public class RecallService {
     private final UnitRepository unitRepository;
     private final PartQueries partQueries;
     private final LotRepository lotRepository;
+    private final TraceService traceService;
 
     @Inject
     RecallService(
@@ -72,7 +74,9 @@ public class RecallService {
             RecallQueries recallQueries,
             UnitRepository unitRepository,
             PartQueries partQueries,
-            LotRepository lotRepository) {
+            LotRepository lotRepository,
+            TraceService traceService) {
+        this.traceService = traceService;
         this.lotRepository = lotRepository;
         this.partQueries = partQueries;
         this.unitOfWork = unitOfWork;
@@ -97,6 +101,11 @@ public class RecallService {
      */
     public List<RecallScope> named(String lotOrUnit, Optional<String> product) {
         return unitOfWork.inTransaction(() -> recalledGoodsNames.named(lotOrUnit.trim(), product));
+    }
+
+    /** Whether a number without a product leaves open whose lot is to be recalled, because several makers use it. */
+    public boolean isAmbiguous(String lot, Optional<String> product) {
+        return product.isEmpty() && !lot.isBlank() && !traceService.choices(lot).isEmpty();
     }
 
     /** Of the scopes that {@link #named} gave, what has to be lifted to end their recall. */

@@ -14,7 +14,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A lot is named later only for items that are released, and that would not leave a recalled lot by it. */
+/** A lot is named later only for items that are released, and that would not leave a recalled or held lot by it. */
 @ApplicationScoped
 class LaterLotRule implements MovementRule {
     private final StaleRefusalChecker staleRefusalChecker;
@@ -35,13 +35,17 @@ class LaterLotRule implements MovementRule {
     public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
         return MovementObstacle.refusals(staleRefusalChecker.confirmed(
                 self,
-                () -> Stream.concat(
+                () -> Stream.of(
                                 blocked(
                                         MovementRefusalReason.NOT_RELEASED,
                                         movementItemRunQueries.notReleased(movement.shares())),
                                 blocked(
                                         MovementRefusalReason.LOT_RECALLED,
-                                        movementItemRunQueries.inRecalledLots(movement.shares())))
+                                        movementItemRunQueries.inRecalledLots(movement.shares())),
+                                blocked(
+                                        MovementRefusalReason.LOT_HELD,
+                                        movementItemRunQueries.inHeldLots(movement.shares())))
+                        .flatMap(obstacles -> obstacles)
                         .toList()));
     }
 

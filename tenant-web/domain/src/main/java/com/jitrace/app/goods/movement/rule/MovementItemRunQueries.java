@@ -42,4 +42,8 @@ class MovementItemRunQueries {
     List<ItemRangeOrUnit> inRecalledLots(List<SelectionBrandShare> shares) {
         return where(shares, Sql.of("r.lot IN (?)", ItemQueries.recalledLots()));
     }
+
+    List<ItemRangeOrUnit> inHeldLots(List<SelectionBrandShare> shares) {
+        return where(shares, Sql.of("r.lot IN (SELECT target FROM part_hold WHERE scope = 'lot' AND lifted_at = 0)"));
+    }
 }

@@ -70,6 +70,9 @@ public class RecallRequestPage {
 
     /** Shows the effect of the recall; writes nothing. */
     public @Nullable String simulate() {
+        if (isAmbiguous()) {
+            return consolePageContext.refuse(consolePageContext.say("recalls.several-lots"));
+        }
         List<RecallScope> scopes = scopes();
         Optional<RecallImpact> found = recallService.simulate(scopes);
         Optional<String> refusal =
@@ -80,8 +83,9 @@ public class RecallRequestPage {
 
     public @Nullable String recall() {
         List<RecallScope> scopes = scopes();
-        if (scopes.isEmpty()) {
-            return consolePageContext.refuse(consolePageContext.say("recalls.choose"));
+        if (scopes.isEmpty() || isAmbiguous()) {
+            return consolePageContext.refuse(
+                    consolePageContext.say(scopes.isEmpty() ? "recalls.choose" : "recalls.several-lots"));
         }
         effect = recallService.simulate(scopes).orElse(null);
         if (!confirmation.trim().equalsIgnoreCase(word())) {
@@ -97,6 +101,10 @@ public class RecallRequestPage {
                 ? consolePageContext.refuse(consolePageContext.say(not.code()))
                 : consolePageContext.go(
                         "recalls", lacking.isEmpty() ? "recalls.asked" : "recalls.asked-lacking", lacking);
+    }
+
+    private boolean isAmbiguous() {
+        return recallService.isAmbiguous(lotOrUnit, Optional.of(product).filter(id -> !id.isEmpty()));
     }
 
     public List<RecallScope> scopes() {

@@ -22,6 +22,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
 import java.util.List;
@@ -148,7 +149,10 @@ public class RecallsResource {
             summary = "See what a recall would reach",
             description = "Writes nothing.")
     public RecallEffect simulate(RecallGoods request) {
-        return recallService.simulate(scopes(request)).map(RecallEffect::of).orElseThrow(RequestValidation::notFound);
+        return recallService
+                .simulate(scopesToRecall(request))
+                .map(RecallEffect::of)
+                .orElseThrow(RequestValidation::notFound);
     }
 
     @POST
@@ -163,7 +167,7 @@ public class RecallsResource {
     @APIResponseSchema(value = RecallAnswer.class, responseCode = "202")
     public Response recall(RecallRequest request) {
         RecallNotice notice = request.notice(request.translations().orElse(List.of()));
-        return answer(recallService.ask(scopes(request), notice));
+        return answer(recallService.ask(scopesToRecall(request), notice));
     }
 
     @GET
@@ -226,6 +230,16 @@ public class RecallsResource {
             case RecallService.NotAsked not ->
                 RestResponses.refused("NO_GOODS", "Nothing was asked", List.of(RestResponses.Fault.of("", not.code())));
         };
+    }
+
+    private List<RecallScope> scopesToRecall(RecallGoodsFields goods) {
+        if (recallService.isAmbiguous(goods.lot().orElse(""), goods.product())) {
+            throw new WebApplicationException(RestResponses.refused(
+                    "SEVERAL_LOTS",
+                    "The number fits several lots",
+                    List.of(RestResponses.Fault.of("lot", "recalls.several-lots"))));
+        }
+        return scopes(goods);
     }
 
     private List<RecallScope> scopes(RecallGoodsFields goods) {

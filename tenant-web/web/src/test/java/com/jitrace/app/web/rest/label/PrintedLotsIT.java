@@ -178,6 +178,21 @@ class PrintedLotsIT {
     }
 
     @Test
+    void onePersonCannotTakeGoodsOutOfAHeldLot() {
+        BRAND.user.record("releases", tea.all().and("lot", lot("A")));
+        String hold = BRAND.user
+                .post("holds", Body.of("lot", lot("A")).and("reason", "Smell"))
+                .object()
+                .getString("hold");
+        Body other = tea.items(0, 1).and("lot", lot("B"));
+
+        assertThat(BRAND.user.post("lots/assignments", other).faults()).containsExactly("capture.lot-held");
+
+        BRAND.admin.post("holds/" + hold + "/lifts", Body.EMPTY).expect(204);
+        BRAND.user.record("lots/assignments", other);
+    }
+
+    @Test
     void onePersonCannotPutGoodsIntoARecalledLot() {
         BRAND.user.record("releases", tea.items(0, 1).and("lot", lot("A")));
         BRAND.user.record("releases", tea.items(2, 9));

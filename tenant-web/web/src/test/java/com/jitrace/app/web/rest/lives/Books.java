@@ -109,7 +109,9 @@ final class Books {
                 goods.stream().allMatch(item -> item.printed.isEmpty() || item.printed.contains(step.number()));
             case ASSIGN_LOT ->
                 goods.stream()
-                        .noneMatch(item -> isRecalled(item.lot()) || isRecalled(new Lot(item.kind(), step.number())));
+                        .noneMatch(item -> isHeld(item.lot())
+                                || isRecalled(item.lot())
+                                || isRecalled(new Lot(item.kind(), step.number())));
             case BUILD -> goods.stream().noneMatch(this::isStopped);
             case INSPECT -> !packOff;
             case SHIP -> !hasEnded(step.to()) && goods.stream().allMatch(item -> mayShip(item, step.to()));

@@ -63,7 +63,7 @@ class SharedLotNumbersIT {
     }
 
     @Test
-    void searchAndHoldsTellAnOwnLotFromASuppliers() {
+    void searchHoldsAndRecallsTellAnOwnLotFromASuppliers() {
         Batch chargers = BRAND.issued(BRAND.product("Charger"), 3);
         BRAND.user.record("releases", chargers.all().and("lot", number));
 
@@ -76,6 +76,10 @@ class SharedLotNumbersIT {
                         && match.detail().contains("Forge"));
         assertThat(BRAND.user.post("holds", hold(number)).faults()).containsExactly("trace.several-lots");
         assertThat(BRAND.user.post("holds", hold(number + "X")).faults()).containsExactly("hold.unknown-lot");
+
+        Body recall = Body.of("lot", number).and("reason", "Cracks").and("remedy", "Return it");
+        assertThat(BRAND.admin.post("recalls", recall).faults()).containsExactly("recalls.several-lots");
+        BRAND.admin.post("recalls", recall.and("product", chargers.product())).expect(202);
 
         BRAND.user.post("holds", hold("lot:" + shafts.ref() + "/0")).expect(200);
         assertThat(shafts.verdict(3).toString()).contains("status.held");
