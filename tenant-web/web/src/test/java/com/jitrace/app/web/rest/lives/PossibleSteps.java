@@ -51,7 +51,12 @@ record PossibleSteps(Books books) {
             case PRINT -> item -> item.kind().isOwn() && (item.status == Status.ISSUED || item.isInStock());
             case CANCEL, RELEASE, RELEASE_AS_LOT -> item -> item.kind().isOwn() && item.status == Status.ISSUED;
             case DELIVER -> item -> !item.kind().isOwn() && item.status == Status.ISSUED;
-            case ASSIGN_LOT -> item -> item.kind().isOwn() && item.exists() && !item.number.equals(step.number());
+            // PrintedLotsIT has the refusal for a held lot
+            case ASSIGN_LOT ->
+                item -> item.kind().isOwn()
+                        && item.exists()
+                        && !item.number.equals(step.number())
+                        && !books.isHeld(item.lot());
             case EXPIRE, HOLD_LOT -> PossibleSteps::hasOwnLot;
             case TEST -> item -> item.kind() == Kind.MOTOR && isAtHand(item);
             case INSPECT -> item -> item.kind() == Kind.CHARGER && isAtHand(item);
