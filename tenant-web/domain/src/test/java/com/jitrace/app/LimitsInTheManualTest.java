@@ -32,7 +32,7 @@ class LimitsInTheManualTest {
                 "docs/protect/monthly-report.md; first {insight.monthly.MonthlyPdf.LINES_MAX} lines",
                 "README.md; Up to {goods.code.BatchCodeGenerator.COUNT_MAX} codes in a batch",
                 "README.md; {goods.code.CodeOrderService.CODES_MAX} in an order",
-                "docs/spec/recall-list.md; the {supply.hold.ExpiredItemFinder.LISTED_LOTS_MAX} lots",
+                "docs/spec/recall-list.md; the {supply.hold.ExpiredItemQueries.LISTED_LOTS_MAX} lots",
                 "docs/spec/recall-list.md; {supply.recalllist.PackStoppedItemFinder.STOCK_RANGES_MAX} ranges",
                 "docs/spec/recall-list.md; {supply.recalllist.PackStoppedItemFinder.BUSINESS_STEPS_MAX} business steps",
                 "docs/spec/recall-list.md; at most {supply.recalllist.RecalledCodeFinder.UNSALEABLE_ITEMS_MAX} places",

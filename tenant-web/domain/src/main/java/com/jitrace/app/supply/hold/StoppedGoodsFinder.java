@@ -92,7 +92,7 @@ public class StoppedGoodsFinder implements StoppedGoods {
     private final ItemsWithBlockedPartsFinder.Factory blockedContentsFactory;
     private final RecalledItemFinder recalledItemFinder;
     private final RecalledItemQueries recalledItemQueries;
-    private final ExpiredItemFinder expiredItemFinder;
+    private final ExpiredItemQueries expiredItemQueries;
 
     @Inject
     StoppedGoodsFinder(
@@ -105,8 +105,8 @@ public class StoppedGoodsFinder implements StoppedGoods {
             ItemsWithBlockedPartsFinder.Factory blockedContentsFactory,
             RecalledItemFinder recalledItemFinder,
             RecalledItemQueries recalledItemQueries,
-            ExpiredItemFinder expiredItemFinder) {
-        this.expiredItemFinder = expiredItemFinder;
+            ExpiredItemQueries expiredItemQueries) {
+        this.expiredItemQueries = expiredItemQueries;
         this.recalledItemQueries = recalledItemQueries;
         this.recalledItemFinder = recalledItemFinder;
         this.cache = cache;
@@ -126,7 +126,7 @@ public class StoppedGoodsFinder implements StoppedGoods {
             found.addAll(recalled(items));
         }
         found.addAll(lostHeldOrBlocked(items, products));
-        saleDay.ifPresent(day -> expiredItemFinder
+        saleDay.ifPresent(day -> expiredItemQueries
                 .among(refs, products, day)
                 .forEach((last, expired) -> goods(expired.and(ItemSet.ofItems(items)))
                         .forEach(some -> found.add(MovementObstacle.of(MovementRefusalReason.EXPIRED, some, last)))));
@@ -210,7 +210,7 @@ public class StoppedGoodsFinder implements StoppedGoods {
 
     /** The expired items that may be on a shelf, by batch. */
     public Map<String, BitSet> expired(Instant now) {
-        return expiredItemFinder.inStock(now);
+        return expiredItemQueries.inStock(now);
     }
 
     private ItemSet held(InForce stops) {

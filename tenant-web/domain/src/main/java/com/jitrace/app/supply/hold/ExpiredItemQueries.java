@@ -26,7 +26,7 @@ import org.hibernate.Session;
 
 /** Finds the items whose lot has expired, in the open database of their brand. A best-before day stops nothing. */
 @Dependent
-class ExpiredItemFinder {
+class ExpiredItemQueries {
     /** Goods of dealers that record no sales stay in stock for ever, so a till's list would only grow. */
     private static final int LISTED_LOTS_MAX = 2_000;
 
@@ -40,7 +40,7 @@ class ExpiredItemFinder {
     private final CodeBatchRepository codeBatchRepository;
 
     @Inject
-    ExpiredItemFinder(
+    ExpiredItemQueries(
             Session session,
             QueryCache cache,
             ItemRunRepository itemRunRepository,
