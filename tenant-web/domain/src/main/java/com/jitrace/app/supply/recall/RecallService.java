@@ -63,6 +63,8 @@ public class RecallService {
     private final PartQueries partQueries;
     private final LotRepository lotRepository;
     private final TraceService traceService;
+    private final PartnerUnitFinder partnerUnitFinder;
+    private final RecallScopeResolver recallScopeResolver;
 
     @Inject
     RecallService(
@@ -75,7 +77,11 @@ public class RecallService {
             UnitRepository unitRepository,
             PartQueries partQueries,
             LotRepository lotRepository,
-            TraceService traceService) {
+            TraceService traceService,
+            PartnerUnitFinder partnerUnitFinder,
+            RecallScopeResolver recallScopeResolver) {
+        this.partnerUnitFinder = partnerUnitFinder;
+        this.recallScopeResolver = recallScopeResolver;
         this.traceService = traceService;
         this.lotRepository = lotRepository;
         this.partQueries = partQueries;
@@ -100,7 +106,13 @@ public class RecallService {
      * @param product keeps to the lot of this product
      */
     public List<RecallScope> named(String lotOrUnit, Optional<String> product) {
-        return unitOfWork.inTransaction(() -> recalledGoodsNames.named(lotOrUnit.trim(), product));
+        List<RecallScope> own = unitOfWork.inTransaction(() -> recalledGoodsNames.named(lotOrUnit.trim(), product));
+        if (!own.isEmpty()) {
+            return own;
+        }
+        return partnerUnitFinder.withSscc(unitOfWork.user().organisation(), lotOrUnit.trim()).stream()
+                .flatMap(unit -> unitOfWork.inTransaction(() -> recallScopeResolver.ofUnit(unit)).stream())
+                .toList();
     }
 
     /** Whether a number without a product leaves open whose lot is to be recalled, because several makers use it. */

@@ -131,6 +131,12 @@ public class UnitRepository {
                 .list();
     }
 
+    /** The parties that have packed a unit. */
+    public List<String> packers() {
+        return Sql.of("SELECT DISTINCT author FROM rm_unit_event WHERE act = 'pack'")
+                .texts(session);
+    }
+
     /** The steps of a unit's history, oldest first. */
     public List<UnitHistoryStep> journey(String id) {
         return session.createQuery(
