@@ -37,7 +37,15 @@ final class ExportedItemPageWarning {
                 .toList();
         return JsonFactory.object()
                 .add("headline", wording.isJustSold() ? wording.recorded() : wording.headline())
-                .add("advice", wording.isJustSold() ? "" : wording.advice())
+                .add("advice", advice(wording))
                 .add("notes", JsonFactory.array(notes));
+    }
+
+    /** The site never changes, so it must not advise to try again later. */
+    private static String advice(VerdictWording wording) {
+        if (wording.isStale()) {
+            return wording.text().say("site-copy.stale");
+        }
+        return wording.isJustSold() ? "" : wording.advice();
     }
 }

@@ -8,6 +8,7 @@ import com.jitrace.app.supply.receiving.PartHoldService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import jakarta.json.JsonObject;
+import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -27,6 +28,14 @@ class ExportedItemPageWarningTest {
             assertThat(warning.toString()).contains("is checking this item").doesNotContain("Glass");
         });
         assertThat(warning(1)).isEmpty();
+    }
+
+    @Test
+    void aStaleRecordIsNotClearAndDoesNotAdviseToTryAgain() {
+        application.clock().move(Duration.ofHours(1));
+
+        assertThat(warning(0).orElseThrow().getJsonObject("en").getString("advice"))
+                .startsWith("The newest entries could not be read when this copy was made.");
     }
 
     private Optional<JsonObject> warning(int item) {

@@ -180,14 +180,7 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
                     LotDates.text(facts.label().days().expires()));
         }
         return switch (facts.status()) {
-            case ItemState.RELEASED ->
-                facts.record().isStale()
-                        ? new Reason(
-                                Question.STATUS,
-                                Answer.NOT_CHECKED,
-                                "status.stale",
-                                String.valueOf(facts.record().ageMinutes()))
-                        : released(facts);
+            case ItemState.RELEASED -> released(facts);
             case ItemState.SOLD -> new Reason(Question.STATUS, Answer.DIFFERS, facts.supplied() ? SUPPLIED : SOLD, "");
             case ItemState.CANCELLED -> new Reason(Question.STATUS, Answer.DIFFERS, "status.cancelled", "");
             case ItemState.CONSUMED -> new Reason(Question.STATUS, Answer.DIFFERS, CONSUMED, facts.builtInto());
@@ -196,7 +189,7 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
         };
     }
 
-    /** The status fits only while the item is not on hold, all shown parts are in order, and the holder is authorised. */
+    /** The status fits only while the item is not on hold, all shown parts are in order, the record is current, and the holder is authorised. */
     private static Reason released(VerdictItemFacts facts) {
         if (facts.held()) {
             return new Reason(Question.STATUS, Answer.NOT_CHECKED, HELD, "");
@@ -204,6 +197,12 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
             return new Reason(Question.STATUS, Answer.NOT_CHECKED, PART_RECALLED, "");
         } else if (facts.isInside(PublicPartView.Condition.HELD)) {
             return new Reason(Question.STATUS, Answer.NOT_CHECKED, PART_HELD, "");
+        } else if (facts.record().isStale()) {
+            return new Reason(
+                    Question.STATUS,
+                    Answer.NOT_CHECKED,
+                    "status.stale",
+                    String.valueOf(facts.record().ageMinutes()));
         } else if (facts.way().partnerEnded()) {
             return new Reason(Question.STATUS, Answer.NOT_CHECKED, PARTNER_ENDED, "");
         }

@@ -16,6 +16,7 @@ record VerdictVariant(String key, String colour) {
 
     static final VerdictVariant HELD = new VerdictVariant("OPEN.held", "blue");
 
+    static final VerdictVariant STALE = new VerdictVariant("OPEN.stale", "blue");
     static final VerdictVariant NO_PLACES = new VerdictVariant("OPEN.noplace", "blue");
     static final VerdictVariant JUST_SOLD = new VerdictVariant("SOLD.fresh", "blue");
     static final VerdictVariant OFTEN_SINCE_SALE = new VerdictVariant("SOLD.often", "amber");
@@ -177,7 +178,7 @@ record VerdictVariant(String key, String colour) {
         } else if (checks.isPresent()) {
             return checks.get();
         } else if (verdict.record().isStale()) {
-            return new VerdictVariant("OPEN.stale", "blue");
+            return STALE;
         } else if (verdict.isSaid(VerdictRules.PARTNER_ENDED)) {
             return new VerdictVariant("OPEN.partner-ended", "blue");
         } else if (verdict.mayLackWarning()) {

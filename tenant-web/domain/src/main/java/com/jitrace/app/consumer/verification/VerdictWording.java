@@ -130,6 +130,11 @@ public final class VerdictWording {
         return variant.equals(VerdictVariant.JUST_SOLD);
     }
 
+    /** Whether the headline and the advice say that the record is not current. */
+    public boolean isStale() {
+        return variant.equals(VerdictVariant.STALE);
+    }
+
     /** Also outside the territory, because a buyer would lie about their place if it cost the voucher. */
     public boolean earnsVoucher() {
         return isGoodNews() || (isMeantForOtherRegion() && !warns());
