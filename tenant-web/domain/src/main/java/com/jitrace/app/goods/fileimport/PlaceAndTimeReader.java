@@ -2,6 +2,7 @@ package com.jitrace.app.goods.fileimport;
 
 import com.jitrace.app.geo.UnresolvedPlaceInput;
 import com.jitrace.app.goods.movement.step.ImportableMovementKind;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.movement.step.MovementTimeLimits;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
@@ -75,7 +76,12 @@ final class PlaceAndTimeReader {
                 .filter(time -> MovementTimeLimits.isRecent(time, now))
                 .findFirst();
         ImportableMovementKind act = MovementImporter.act(check.options());
-        if (recent.isEmpty() && (act == ImportableMovementKind.PARTNER_SALE || act == ImportableMovementKind.STEP)) {
+        boolean mayBeOld = act == ImportableMovementKind.PARTNER_SALE
+                || act == ImportableMovementKind.STEP
+                || (act == ImportableMovementKind.SELL
+                        && meanings.stream()
+                                .anyMatch(time -> MovementTimeLimits.fits(time, now, new MovementAction.Sell(false))));
+        if (recent.isEmpty() && mayBeOld) {
             // the engine checks its age; a day like 3/4/2027 must be written clearly
             return Optional.of(meanings)
                     .filter(all -> all.size() == 1)

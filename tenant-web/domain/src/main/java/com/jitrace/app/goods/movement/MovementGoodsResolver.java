@@ -122,9 +122,10 @@ class MovementGoodsResolver {
 
     private static Optional<MovementRefusal> misformed(MovementStep step, long now) {
         long at = step.at().orElse(now);
-        if (at > now + AHEAD_MILLIS_MAX || !MovementTimeLimits.fits(Math.min(at, now), now, step.mayBeOld())) {
-            return Optional.of(
-                    new MovementRefusal("at", step.mayBeOld() ? "capture.reported-time" : "capture.time-window"));
+        if (at > now + AHEAD_MILLIS_MAX || !MovementTimeLimits.fits(Math.min(at, now), now, step.action())) {
+            return Optional.of(new MovementRefusal(
+                    "at",
+                    MovementTimeLimits.isLateReport(step.action()) ? "capture.reported-time" : "capture.time-window"));
         }
         return switch (step.action()) {
             case MovementAction.Ship ship

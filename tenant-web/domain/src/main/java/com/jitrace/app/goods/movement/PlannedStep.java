@@ -31,7 +31,7 @@ final class PlannedStep {
     /** The time of its entries. */
     final long at;
 
-    /** The day of a reported sale that is older than an entry may be. */
+    /** The day of a sale that is older than an entry may be. */
     final Optional<LocalDate> earlierDay;
 
     /** The time of a business step that is older than an entry may be. */
@@ -78,7 +78,7 @@ final class PlannedStep {
         this.action = step.action();
         long stated = Math.min(now, step.at().orElse(now));
         this.earlierDay = step.where()
-                .filter(place -> step.isReportedSale() && !MovementTimeLimits.isRecent(stated, now))
+                .filter(place -> action instanceof MovementAction.Sell && !MovementTimeLimits.isRecent(stated, now))
                 .map(place -> TimeZones.day(stated, place.region()));
         this.earlierTime = action instanceof MovementAction.PackStep && !MovementTimeLimits.isRecent(stated, now)
                 ? Optional.of(Instant.ofEpochMilli(stated))

@@ -188,8 +188,8 @@ final class EpcisStepBuilder {
                 && !step.forPartner()
                 && mapping.rest().isEmpty()
                 && !event.word("bizStep").equals("shipping")
-                && !MovementTimeLimits.isRecent(Math.min(step.at(), now), now)) {
-            return because("capture.time-window", "A sale must be captured within 71 hours.");
+                && !MovementTimeLimits.fits(Math.min(step.at(), now), now, step.action())) {
+            return because("capture.time-window", "A sale must be captured within 90 days.");
         } else if (kind == AuthorisableAct.SELL && step.where().isEmpty()) {
             return because(
                     "epcis.place",

@@ -262,7 +262,7 @@ public class EpcisStepRecorder {
         List<MovementStep> steps = new ArrayList<>();
         for (EpcisEventStep event : events) {
             Optional<Long> at = Optional.ofNullable(lastOfMinute.get(event.at() / JOINED_WITHIN_MILLIS))
-                    .filter(time -> MovementTimeLimits.fits(time, now, MovementStep.mayBeOld(event.action())));
+                    .filter(time -> MovementTimeLimits.fits(time, now, event.action()));
             List<IssuedItem> named = event.allCodes()
                     .flatMap(code -> Stream.ofNullable(items.get(code)))
                     .toList();

@@ -53,16 +53,6 @@ public record MovementStep(
         return action instanceof MovementAction.PackStep step && step.name().startsWith(BrandOwnRulePack.PACK + ".");
     }
 
-    /** Whether it may be older than an entry's time may be. Its entry then has the present time, and commits to the earlier one. */
-    public boolean mayBeOld() {
-        return mayBeOld(action);
-    }
-
-    public static boolean mayBeOld(MovementAction action) {
-        return action instanceof MovementAction.PackStep
-                || (action instanceof MovementAction.Sell sale && sale.forPartner());
-    }
-
     /** Sorts packings that came in any order so that each unit is filled before it is packed. Other steps keep their order. */
     public static List<MovementStep> innermostFirst(List<MovementStep> steps) {
         Map<String, Integer> depths = new HashMap<>();

@@ -11,6 +11,8 @@ import java.util.regex.Pattern;
 public final class MovementTimeLimits {
     private static final Duration LATE_REPORT_AGE_MAX = Duration.ofDays(20 * 365);
 
+    /** A shop may close for weeks with sales left in its till. An even older time is more likely a wrong clock. */
+    private static final Duration SALE_AGE_MAX = Duration.ofDays(90);
     /** An hour less than the validators allow, for the way to them. */
     private static final long AGE_MILLIS_MAX = com.jitrace.chain.entry.ChainLimits.EVENT_AGE_MILLIS_MAX - 3_600_000L;
 
@@ -39,8 +41,17 @@ public final class MovementTimeLimits {
                 .toList();
     }
 
-    /** The same for any step. Partners and test benches report late, and a workshop sees an item years after its sale. */
-    public static boolean fits(long at, long now, boolean mayBeOld) {
-        return mayBeOld ? at <= now && now - at <= LATE_REPORT_AGE_MAX.toMillis() : isRecent(at, now);
+    /** Whether a step may have this time. If it is not recent, its entry has the present time and commits to the earlier one. */
+    public static boolean fits(long at, long now, MovementAction action) {
+        long ageMillisMax = isLateReport(action)
+                ? LATE_REPORT_AGE_MAX.toMillis()
+                : action instanceof MovementAction.Sell ? SALE_AGE_MAX.toMillis() : AGE_MILLIS_MAX;
+        return at <= now && now - at <= ageMillisMax;
+    }
+
+    /** Whether the step may be years old. Dealers and test benches report late, and a workshop sees an item long after its sale. */
+    public static boolean isLateReport(MovementAction action) {
+        return action instanceof MovementAction.PackStep
+                || (action instanceof MovementAction.Sell sale && sale.forPartner());
     }
 }

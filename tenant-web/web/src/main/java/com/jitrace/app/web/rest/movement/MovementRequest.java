@@ -101,7 +101,7 @@ public sealed interface MovementRequest extends GoodsFields, PlaceFields, Reques
             @Schema(
                     oneOf = {Long.class, String.class},
                     implementation = Object.class,
-                    description = "When it was sold, within the last 71 hours: milliseconds since 1970, or ISO 8601")
+                    description = "When it was sold, within the last 90 days: milliseconds since 1970, or ISO 8601")
             Optional<JsonValue> at,
 
             @Schema(description = "The id or GLN of the shop, in place of region and city")
@@ -167,7 +167,7 @@ public sealed interface MovementRequest extends GoodsFields, PlaceFields, Reques
             @Schema(
                     oneOf = {Long.class, String.class},
                     implementation = Object.class,
-                    description = "When it was made, within the last 71 hours: milliseconds since 1970, or ISO 8601")
+                    description = "When it was made, within the last 20 years: milliseconds since 1970, or ISO 8601")
             Optional<JsonValue> at,
 
             Optional<Map<String, String>> attributes)

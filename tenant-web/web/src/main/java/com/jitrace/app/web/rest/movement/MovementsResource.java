@@ -135,7 +135,7 @@ public class MovementsResource {
     @Operation(operationId = "sellGoods", summary = "Sell goods", description = """
             The region is required, because consumers see where an item was sold.
 
-            `at` gives the time of the sale, as ISO 8601 or milliseconds since 1970, up to 71 hours ago. If two \
+            `at` gives the time of the sale, as ISO 8601 or milliseconds since 1970, up to 90 days ago. If two \
             tills sell an item at the same moment, both may get 202. The chain then refuses one of the submissions \
             with `STATE`.
 

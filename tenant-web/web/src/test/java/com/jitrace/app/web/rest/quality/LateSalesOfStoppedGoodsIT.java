@@ -122,6 +122,30 @@ class LateSalesOfStoppedGoodsIT {
     }
 
     @Test
+    void aTillThatWasOfflineForWeeksStillReportsItsSales() {
+        SHOP.holds(milk.all());
+        recall(0, 1);
+        Instant sold = APPLICATION.clock().instant().minus(Duration.ofDays(20)).truncatedTo(ChronoUnit.SECONDS);
+        String day = TimeZones.day(sold.toEpochMilli(), TestPartner.REGION).toString();
+
+        SHOP.distributor.record(
+                "sales", now(Body.codes(milk.code(0), milk.code(2))).and("at", sold.toString()));
+        Reply file = SHOP.distributor
+                .csv("imports?act=sell", "code,region,at", milk.code(1) + ",DE-HH," + sold)
+                .expect(201);
+        assertThat(file.rows("faults")).isEmpty();
+        SHOP.distributor.post("imports/" + file.object().getString("id") + "/commits", Body.EMPTY);
+
+        assertThat(chased(SHOP.distributor)).containsExactly(SHOP.party + " 0 ", SHOP.party + " 1 ");
+        assertThat(SHOP.distributor.get("recalled-sales").text()).contains(day);
+        assertThat(milk.state(2)).isEqualTo("SOLD");
+        assertThat(milk.verdict(2).toString()).contains(day);
+        Body tooOld =
+                now(milk.items(3, 3)).and("at", sold.minus(Duration.ofDays(71)).toString());
+        assertThat(SHOP.distributor.post("sales", tooOld).faults()).containsExactly("capture.time-window");
+    }
+
+    @Test
     void aFileOfRecalledSalesIsRecordedByItsCommitAndNotByItsDryRun() {
         SHOP.holds(milk.all());
         recall(0, 0);
