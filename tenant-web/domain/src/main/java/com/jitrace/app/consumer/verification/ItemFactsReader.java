@@ -8,6 +8,7 @@ import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.delivery.MissingGoodsQueries;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.outcome.MovementRefusalReason;
@@ -18,11 +19,13 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.assembly.PublicPartQueries;
 import com.jitrace.app.supply.assembly.PublicPartView;
 import com.jitrace.app.supply.hold.StoppedGoodsFinder;
+import com.jitrace.app.supply.hold.SupplierLotRepository;
 import com.jitrace.app.sync.journey.JourneyCache;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.ProjectionProgress;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.LicenceAndAuthorisationCache;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -51,6 +54,7 @@ class ItemFactsReader {
     private final SupplyLinkQueries supplyLinkQueries;
     private final PublicPartQueries publicPartQueries;
     private final StoppedGoodsFinder stoppedGoodsFinder;
+    private final SupplierLotRepository supplierLotRepository;
 
     @Inject
     ItemFactsReader(
@@ -67,7 +71,9 @@ class ItemFactsReader {
             GoodsMarkRepository goodsMarkRepository,
             SupplyLinkQueries supplyLinkQueries,
             PublicPartQueries publicPartQueries,
-            StoppedGoodsFinder stoppedGoodsFinder) {
+            StoppedGoodsFinder stoppedGoodsFinder,
+            SupplierLotRepository supplierLotRepository) {
+        this.supplierLotRepository = supplierLotRepository;
         this.stoppedGoodsFinder = stoppedGoodsFinder;
         this.sharedVerdictFactsReader = sharedVerdictFactsReader;
         this.readModelQueries = readModelQueries;
@@ -144,7 +150,7 @@ class ItemFactsReader {
                 whole.name(),
                 flags.isSupplied(supplyLinkQueries, item, state),
                 new ExpectedLabelContent(
-                        lot.days(),
+                        lot.days().or(daysOfSuppliersLot(item)),
                         asReleased(product, journey),
                         TimeZones.day(now, state.region().isEmpty() ? state.place() : state.region())),
                 recordFreshnessReader.of(verdictFactQueries.waiting(item, state, pending), asOf, now),
@@ -152,6 +158,15 @@ class ItemFactsReader {
                         .map(any -> history.seal(item, journey))
                         .orElse(SealStatus.UNWATCHED));
         return new Gathered(facts, batch, opened, cursor);
+    }
+
+    private LotDates daysOfSuppliersLot(IssuedItem item) {
+        return supplierLotRepository
+                .among(item.productId(), item.ref(), new ItemStateRun.Span(item.index(), item.index()))
+                .stream()
+                .map(SupplierLotRepository.DatedParts::days)
+                .findFirst()
+                .orElse(LotDates.NONE);
     }
 
     /** A blocked part that the page does not show reads like a hold of the item, so that nobody learns what is inside. */

@@ -76,7 +76,8 @@ record PartRefusalWording(BlockedPartFinder blocked, long now, String region) {
                         found.contains(PartUsabilityCheck.Obstacle.RECALLED)
                                 ? Stream.empty()
                                 : Stream.of(new MovementRefusal(code, ofContents));
-                    case EXPIRED -> obstacles.expiry(part.state()).map(day -> expired(code, day)).stream();
+                    case EXPIRED ->
+                        obstacles.expiry(part.state(), part.first()).map(day -> expired(code, day)).stream();
                 })
                 .distinct()
                 .toList();

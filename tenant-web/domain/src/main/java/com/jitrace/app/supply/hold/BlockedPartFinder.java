@@ -30,6 +30,7 @@ public final class BlockedPartFinder {
     private final LotRepository lotRepository;
     private final PartHoldRepository partHoldRepository;
     private final UnitRepository unitRepository;
+    private final SupplierLotRepository supplierLotRepository;
     private final Map<String, List<PartHold.Target>> holds = new HashMap<>();
 
     public BlockedPartFinder(
@@ -37,7 +38,9 @@ public final class BlockedPartFinder {
             LotRepository lotRepository,
             PartHoldRepository partHoldRepository,
             UnitRepository unitRepository,
+            SupplierLotRepository supplierLotRepository,
             ReadModelQueries readModelQueries) {
+        this.supplierLotRepository = supplierLotRepository;
         this.partQueries = partQueries;
         this.lotRepository = lotRepository;
         this.partHoldRepository = partHoldRepository;
@@ -56,6 +59,7 @@ public final class BlockedPartFinder {
         return new PartUsabilityCheck(
                 this,
                 new ItemsWithBlockedPartsFinder(partQueries, readModelQueries, this).inside(ref, items),
+                supplierLotRepository.among(product, ref, items),
                 product,
                 ref,
                 now,
@@ -146,13 +150,16 @@ public final class BlockedPartFinder {
         private final LotRepository lotRepository;
         private final PartHoldRepository partHoldRepository;
         private final UnitRepository unitRepository;
+        private final SupplierLotRepository supplierLotRepository;
 
         @Inject
         Factory(
                 PartQueries partQueries,
                 LotRepository lotRepository,
                 PartHoldRepository partHoldRepository,
-                UnitRepository unitRepository) {
+                UnitRepository unitRepository,
+                SupplierLotRepository supplierLotRepository) {
+            this.supplierLotRepository = supplierLotRepository;
             this.partQueries = partQueries;
             this.lotRepository = lotRepository;
             this.partHoldRepository = partHoldRepository;
@@ -161,7 +168,12 @@ public final class BlockedPartFinder {
 
         public BlockedPartFinder create(ReadModelQueries readModelQueries) {
             return new BlockedPartFinder(
-                    partQueries, lotRepository, partHoldRepository, unitRepository, readModelQueries);
+                    partQueries,
+                    lotRepository,
+                    partHoldRepository,
+                    unitRepository,
+                    supplierLotRepository,
+                    readModelQueries);
         }
     }
 }

@@ -2,25 +2,31 @@ package com.jitrace.app.supply.hold;
 
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.code.CodeBatchRepository;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemQueries;
 import com.jitrace.app.sync.readmodel.ItemRangeQueries;
+import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemRunRepository;
+import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
@@ -38,6 +44,7 @@ class ExpiredItemQueries {
     private final ItemRunRepository itemRunRepository;
     private final ItemRangeQueries itemRangeQueries;
     private final CodeBatchRepository codeBatchRepository;
+    private final SupplierLotRepository supplierLotRepository;
 
     @Inject
     ExpiredItemQueries(
@@ -45,7 +52,9 @@ class ExpiredItemQueries {
             QueryCache cache,
             ItemRunRepository itemRunRepository,
             ItemRangeQueries itemRangeQueries,
-            CodeBatchRepository codeBatchRepository) {
+            CodeBatchRepository codeBatchRepository,
+            SupplierLotRepository supplierLotRepository) {
+        this.supplierLotRepository = supplierLotRepository;
         this.session = session;
         this.cache = cache;
         this.itemRunRepository = itemRunRepository;
@@ -55,17 +64,36 @@ class ExpiredItemQueries {
 
     /** The items in stock of these batches that are expired on this day, by their last day. Products without an expired lot cost no query. */
     Map<String, ItemSet> among(Set<String> refs, Set<String> products, LocalDate day) {
+        Map<String, ItemSet> byDay = Collections.disjoint(supplierLotRepository.datedProducts(), products)
+                ? new TreeMap<>()
+                : ofSuppliersLots(Sql.of("r.ref IN (?)", refs), state -> day);
         Sql lots = Sql.of("FROM production_lot l WHERE l.product_id IN (?) AND ?", products, isExpiredOn(day));
         if (!cache.get(
                 ANY_EXPIRED,
                 List.of(products, day),
                 () -> Sql.of("SELECT EXISTS (SELECT 1 ?)", lots).number(session) == 1)) {
-            return Map.of();
+            return byDay;
         }
-        Map<String, ItemSet> byDay = new TreeMap<>();
         Sql.of("SELECT DISTINCT l.expires_on ? AND ?", lots, ItemQueries.lotHasItemsIn("l.id", List.copyOf(refs)))
                 .texts(session)
-                .forEach(last -> byDay.put(last, expiringOn(last, refs)));
+                .forEach(last -> byDay.merge(last, expiringOn(last, refs), ItemSet::or));
+        return byDay;
+    }
+
+    /** The parts in stock, among some runs {@code r}, whose supplier's lot is expired on their day; by the lot's last day. */
+    private Map<String, ItemSet> ofSuppliersLots(Sql runs, Function<ItemState, LocalDate> today) {
+        Map<String, List<ItemSet.Stretch>> expired = new HashMap<>();
+        for (ItemRun row : itemRunRepository.unmarkedWhere(Sql.of("? AND r.status = 'released'", runs))) {
+            String product = codeBatchRepository.productOf(row.ref()).orElse("");
+            supplierLotRepository.among(product, row.ref(), row.run().span()).stream()
+                    .filter(lot -> lot.days().isExpiredOn(today.apply(row.run().state())))
+                    .forEach(lot -> expired.computeIfAbsent(
+                                    LotDates.text(lot.days().expires()), first -> new ArrayList<>())
+                            .add(new ItemSet.Stretch(
+                                    row.ref(), lot.parts().and(row.run().span()).orElseThrow())));
+        }
+        Map<String, ItemSet> byDay = new TreeMap<>();
+        expired.forEach((last, parts) -> byDay.put(last, ItemSet.of(parts)));
         return byDay;
     }
 
@@ -91,7 +119,7 @@ class ExpiredItemQueries {
                 .list(session, row -> Map.entry(row.getString("id"), LocalDate.parse(row.getString("expires_on"))))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-        Map<String, BitSet> stock = new TreeMap<>();
+        Map<String, BitSet> stock = partsInStock(now);
         if (lastDays.isEmpty()) {
             return stock;
         }
@@ -111,6 +139,21 @@ class ExpiredItemQueries {
                 .forEach((ref, count) -> Optional.ofNullable(stock.get(ref))
                         .filter(items -> count.equals(expired.get(ref)))
                         .ifPresent(items -> items.set(0, count.intValue())));
+        return stock;
+    }
+
+    private Map<String, BitSet> partsInStock(Instant now) {
+        Map<String, BitSet> stock = new TreeMap<>();
+        Set<String> products = supplierLotRepository.datedProducts();
+        if (!products.isEmpty()) {
+            ItemSet parts = ofSuppliersLots(
+                            Sql.of("r.ref IN (SELECT ref FROM code_batch WHERE product_id IN (?))", products),
+                            state -> TimeZones.day(now.toEpochMilli(), state.region()))
+                    .values()
+                    .stream()
+                    .reduce(ItemSet.NONE, ItemSet::or);
+            parts.refs().forEach(ref -> stock.put(ref, parts.indices(ref)));
+        }
         return stock;
     }
 

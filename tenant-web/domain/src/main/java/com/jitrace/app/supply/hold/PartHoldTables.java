@@ -13,6 +13,7 @@ class PartHoldTables implements TableOwner {
     public List<DatabaseTable> tables() {
         return List.of(
                 DatabaseTable.ofOrganisation("part_hold").exported().versioned(),
-                DatabaseTable.ofOrganisation("stopped_sale").exported());
+                DatabaseTable.ofOrganisation("stopped_sale").exported(),
+                DatabaseTable.ofOrganisation("supplier_lot").exported().versioned());
     }
 }

@@ -1,11 +1,13 @@
 package com.jitrace.app.supply.hold;
 
+import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import java.time.LocalDate;
 import java.util.BitSet;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,6 +29,7 @@ public final class PartUsabilityCheck {
 
     private final BlockedPartFinder blocked;
     private final ItemsWithBlockedPartsFinder.Found contents;
+    private final List<SupplierLotRepository.DatedParts> supplierLots;
     private final String product;
     private final String ref;
     private final long now;
@@ -36,12 +39,14 @@ public final class PartUsabilityCheck {
     PartUsabilityCheck(
             BlockedPartFinder blocked,
             ItemsWithBlockedPartsFinder.Found contents,
+            List<SupplierLotRepository.DatedParts> supplierLots,
             String product,
             String ref,
             long now,
             String region) {
         this.blocked = blocked;
         this.contents = contents;
+        this.supplierLots = supplierLots;
         this.product = product;
         this.ref = ref;
         this.now = now;
@@ -59,7 +64,7 @@ public final class PartUsabilityCheck {
                 case HELD -> known.held().get(index - run.first());
                 case RECALLED_INSIDE -> contents.recalled().get(index);
                 case HELD_INSIDE -> contents.held().get(index);
-                case EXPIRED -> expiry(run.state()).isPresent();
+                case EXPIRED -> expiry(run.state(), index).isPresent();
             };
             if (applies) {
                 found.add(obstacle);
@@ -68,8 +73,15 @@ public final class PartUsabilityCheck {
         return found;
     }
 
-    /** The last day of the item's lot, if that has passed. */
-    public Optional<LocalDate> expiry(ItemState state) {
-        return blocked.expiry(state.lot(), now, region.isEmpty() ? state.region() : region);
+    /** The last day of the item's lot or of its supplier's lot, if that has passed. */
+    public Optional<LocalDate> expiry(ItemState state, int index) {
+        String where = region.isEmpty() ? state.region() : region;
+        return blocked.expiry(state.lot(), now, where)
+                .or(() -> supplierLots.stream()
+                        .filter(lot -> lot.parts().first() <= index
+                                && index <= lot.parts().last())
+                        .filter(lot -> lot.days().isExpiredOn(TimeZones.day(now, where)))
+                        .findFirst()
+                        .flatMap(lot -> lot.days().expires()));
     }
 }

@@ -147,7 +147,7 @@ final class CertifiedPartReader {
                             || found.contains(PartUsabilityCheck.Obstacle.RECALLED_INSIDE),
                     found.contains(PartUsabilityCheck.Obstacle.HELD)
                             || found.contains(PartUsabilityCheck.Obstacle.HELD_INSIDE),
-                    obstacles.expiry(run.state()),
+                    obstacles.expiry(run.state(), index),
                     List.of());
         }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.registration;
 
+import com.jitrace.app.goods.lot.LotDateColumns;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import com.jitrace.app.table.CellValueKind;
@@ -67,6 +68,7 @@ public final class SupplierSheetColumns {
                         ImportField.of(
                                 QUANTITY, ColumnHeaderDictionary.QUANTITY, ColumnHeaderDictionary.MOVED_QUANTITY))
                 .forEach(field -> fields.putIfAbsent(field.id(), field));
+        LotDateColumns.FIELDS.forEach(field -> fields.putIfAbsent(field.id(), field));
         return List.copyOf(fields.values());
     }
 

@@ -7,7 +7,9 @@ import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.attachment.ItemAttachedFileReader;
+import com.jitrace.app.supply.hold.SupplierLotRepository;
 import com.jitrace.app.supply.part.PartMeasurementRecord;
+import com.jitrace.app.supply.part.PartRecordOrigin;
 import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.BilingualText;
@@ -15,6 +17,7 @@ import com.jitrace.app.text.LocalisableMessage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,13 +30,16 @@ class SupplierSheetPlanner {
     private final SupplierSheetRecordReader supplierSheetRecordReader;
     private final CodeLookup codeLookup;
     private final ItemAttachedFileReader itemAttachedFileReader;
+    private final SupplierLotRepository supplierLotRepository;
 
     @Inject
     SupplierSheetPlanner(
             UnitOfWork unitOfWork,
             SupplierSheetRecordReader supplierSheetRecordReader,
             CodeLookup codeLookup,
-            ItemAttachedFileReader itemAttachedFileReader) {
+            ItemAttachedFileReader itemAttachedFileReader,
+            SupplierLotRepository supplierLotRepository) {
+        this.supplierLotRepository = supplierLotRepository;
         this.supplierSheetRecordReader = supplierSheetRecordReader;
         this.unitOfWork = unitOfWork;
         this.codeLookup = codeLookup;
@@ -47,8 +53,14 @@ class SupplierSheetPlanner {
                         .flatMap(codeLookup::locate)
                         .isPresent())
                 .forEach(row -> check.fault(fault(row, "sheet.has-code")));
-        SupplierSheetPlan plan =
-                new SupplierSheetPlan(target, order, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        SupplierSheetPlan plan = new SupplierSheetPlan(
+                target,
+                order,
+                new ArrayList<>(),
+                new ArrayList<>(),
+                new ArrayList<>(),
+                new HashMap<>(),
+                new ArrayList<>());
         return unitOfWork.inTransaction(() -> {
             Map<SupplierSheetRow.Key, StoredPartRecord> known = supplierSheetRecordReader.known(target, rows);
             Set<PrintedSerial> taken =
@@ -57,10 +69,12 @@ class SupplierSheetPlanner {
                     .map(SupplierSheetRow.Key::serial)
                     .filter(serial -> !serial.isEmpty())
                     .collect(Collectors.toSet());
+            SupplierSheetLotPlanner lots = lots(check, plan, rows);
+            plan.lotDays().putAll(lots.changes());
             for (SupplierSheetRow row : rows) {
                 StoredPartRecord stored = known.get(row.key());
                 if (stored != null) {
-                    planKnown(check, plan, row, stored);
+                    planKnown(check, plan, row, stored, lots);
                 } else if (row.mark().filter(taken::contains).isPresent()) {
                     check.fault(fault(row, "sheet.mark-taken"));
                 } else {
@@ -68,15 +82,37 @@ class SupplierSheetPlanner {
                         check.noteOnce(LocalisableMessage.of("sheet.other-lot", row.line()));
                     }
                     plan.added().add(row);
-                    check.row(row.line(), ImportRowChange.RowEffect.ADD, () -> describe(row));
+                    check.row(
+                            row.line(),
+                            ImportRowChange.RowEffect.ADD,
+                            () -> describe(row)
+                                    .withAll(
+                                            Map.of(),
+                                            lots.after(row.record().lot()).texts()));
                 }
             }
             return plan;
         });
     }
 
+    private SupplierSheetLotPlanner lots(ImportFileCheck check, SupplierSheetPlan plan, List<SupplierSheetRow> rows) {
+        SupplierSheetLotPlanner lots = new SupplierSheetLotPlanner(
+                check,
+                supplierLotRepository.find(
+                        plan.target().supplier(),
+                        plan.target().part().id(),
+                        rows.stream().map(row -> row.record().lot()).collect(Collectors.toSet())),
+                plan.enteredBy() == PartRecordOrigin.CUSTOMER);
+        rows.forEach(lots::add);
+        return lots;
+    }
+
     private void planKnown(
-            ImportFileCheck check, SupplierSheetPlan plan, SupplierSheetRow row, StoredPartRecord stored) {
+            ImportFileCheck check,
+            SupplierSheetPlan plan,
+            SupplierSheetRow row,
+            StoredPartRecord stored,
+            SupplierSheetLotPlanner lots) {
         PartMeasurementRecord before = supplierSheetRecordReader.read(stored);
         String certificate = row.record().certificate();
         boolean sentBack = stored.entered().isPresent()
@@ -87,7 +123,13 @@ class SupplierSheetPlanner {
             check.fault(fault(row, row.record().serial().isEmpty() ? "sheet.lot-recorded" : "sheet.other-values"));
             return;
         }
-        ImportRowChange change = ImportRowChange.of(name(row));
+        ImportRowChange change = ImportRowChange.of(name(row))
+                .withAll(
+                        lots.before(stored.lot()).texts(),
+                        lots.after(stored.lot()).texts());
+        if (!change.values().isEmpty()) {
+            plan.redated().add(stored);
+        }
         if (sentBack) {
             plan.deliveredAgain().add(stored);
             change = change.with("status", BilingualText.of("sheet.again"));

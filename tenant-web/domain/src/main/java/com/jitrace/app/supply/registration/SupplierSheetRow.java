@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.registration;
 
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.supply.part.PartMeasurementRecord;
 import com.jitrace.app.supply.part.StoredPartRecord;
@@ -9,6 +10,7 @@ import java.util.Optional;
  * A good row of a supplier's sheet.
  *
  * @param record about no item yet
+ * @param days of its lot
  * @param mark what the gate will scan, if the parts get no labels
  * @param fileName of its certificate, or ""
  */
@@ -16,6 +18,7 @@ record SupplierSheetRow(
         int line,
         PartMeasurementRecord record,
         int pieces,
+        LotDates days,
         Optional<PrintedSerial> mark,
         String fileName,
         boolean deviates) {

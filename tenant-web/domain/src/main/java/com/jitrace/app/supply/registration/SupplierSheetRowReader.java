@@ -1,6 +1,8 @@
 package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.adoption.SupplierLabelAdopter;
+import com.jitrace.app.goods.lot.LotDateColumns;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.media.UploadedZip;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
@@ -27,8 +29,9 @@ record SupplierSheetRowReader(ImportFileCheck check, SupplierSheetTarget target,
         Map<Object, Integer> firstLines = new HashMap<>();
         List<SupplierSheetRow> rows = new ArrayList<>();
         DecimalMark decimalMark = DecimalMark.of(check.file().table());
+        LotDateColumns dateColumns = new LotDateColumns(check);
         for (FieldRow row : check.wholeRows()) {
-            Optional<SupplierSheetRow> read = read(row, decimalMark);
+            Optional<SupplierSheetRow> read = read(row, decimalMark, days(row, dateColumns));
             read.map(one -> firstLines.putIfAbsent(
                             one.mark().<Object>map(mark -> mark).orElse(one.key()), row.line()))
                     .ifPresent(first -> check.fault(row.fault(
@@ -40,7 +43,7 @@ record SupplierSheetRowReader(ImportFileCheck check, SupplierSheetTarget target,
         return rows;
     }
 
-    private Optional<SupplierSheetRow> read(FieldRow row, DecimalMark decimalMark) {
+    private Optional<SupplierSheetRow> read(FieldRow row, DecimalMark decimalMark, LotDates days) {
         String serial = row.text(SupplierSheetColumns.SERIAL);
         if (serial.isEmpty() && (target.allotment().hasMarks() || lot(row).isEmpty())) {
             check.fault(row.fault(
@@ -74,9 +77,18 @@ record SupplierSheetRowReader(ImportFileCheck check, SupplierSheetTarget target,
                         row.line(),
                         record.fromHeat(heat),
                         pieces,
+                        days,
                         mark,
                         certificate.name(),
                         !result.faults().isEmpty()));
+    }
+
+    private LotDates days(FieldRow row, LotDateColumns columns) {
+        LotDates days = columns.days(row, fault -> check.fault(fault.inLine(row.line())));
+        if (lot(row).isEmpty() && days.expires().or(days::bestBefore).isPresent()) {
+            check.fault(row.fault(SupplierSheetColumns.LOT, "capture.expiry-needs-lot"));
+        }
+        return lot(row).isEmpty() ? LotDates.NONE : days;
     }
 
     /** A sheet without lots has the heat as the lot. */

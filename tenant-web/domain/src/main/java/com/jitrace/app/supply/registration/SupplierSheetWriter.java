@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.supply.hold.SupplierLotRepository;
 import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.table.SaveResult;
@@ -34,6 +35,7 @@ class SupplierSheetWriter {
     private final SupplierSheetCodeIssuer supplierSheetCodeIssuer;
     private final SupplierSheetRepository sheets;
     private final EventPublisher eventPublisher;
+    private final SupplierLotRepository supplierLotRepository;
 
     @Inject
     SupplierSheetWriter(
@@ -44,7 +46,9 @@ class SupplierSheetWriter {
             Outbox outbox,
             SupplierSheetCodeIssuer supplierSheetCodeIssuer,
             SupplierSheetRepository sheets,
-            EventPublisher eventPublisher) {
+            EventPublisher eventPublisher,
+            SupplierLotRepository supplierLotRepository) {
+        this.supplierLotRepository = supplierLotRepository;
         this.organisationDirectory = organisationDirectory;
         this.supplierSheetRecordReader = supplierSheetRecordReader;
         this.partRecordWriter = partRecordWriter;
@@ -68,8 +72,10 @@ class SupplierSheetWriter {
                     if (!plan.added().isEmpty()) {
                         submissions.add(add(plan, ref, piecesMax));
                     }
+                    supplierLotRepository.store(
+                            plan.target().supplier(), plan.target().part().id(), plan.lotDays());
                     long changed = Stream.concat(
-                                    plan.deliveredAgain().stream(),
+                                    Stream.concat(plan.deliveredAgain().stream(), plan.redated().stream()),
                                     plan.certificates().stream().map(SupplierSheetPlan.LateCertificate::stored))
                             .map(StoredPartRecord::commitment)
                             .distinct()

@@ -2,14 +2,18 @@ package com.jitrace.app.web.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.tenancy.UnfinishedWorkTracker;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.supply.hold.StoppedGoodsFinder;
 import com.jitrace.app.supply.receiving.GateReturnService;
 import com.jitrace.app.supply.receiving.PartsAwaitingRecordsService;
 import com.jitrace.app.supply.trace.HeldPartService;
 import com.jitrace.app.supply.trace.TraceService;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -22,6 +26,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -81,6 +86,56 @@ class SupplierSheetsIT {
                                 () -> APPLICATION.the(TraceService.class).find(number)))
                         .map(origin -> origin.orElseThrow().count()))
                 .containsExactly(2L, 3L, 5L, 4L);
+    }
+
+    @Test
+    void anExpiredLotStopsOnlyItsOwnMakersPartsUntilItsDayIsCorrected() {
+        TestFoundry foundry = TestFoundry.listed(BRAND, true, "PIECE");
+        TestFoundry other = TestFoundry.listed(BRAND, true, "PIECE");
+        TestGate gate = TestGate.open(BRAND, foundry.part());
+        String header = "serial,批号,有效期,wall";
+        LocalDate today = LocalDate.now(APPLICATION.clock());
+        String past = today.minusMonths(10).toString();
+        String future = today.plusYears(1).toString();
+        assertThat(foundry.send(header, "EXP-1,EX1," + past + ",12", "EXP-2,ex1," + future + ",12")
+                        .faults())
+                .containsExactly("sheet.other-day");
+        assertThat(foundry.send(header, "EXP-1,," + past + ",12").faults()).containsExactly("capture.expiry-needs-lot");
+
+        String batch = foundry.send(header, "EXP-1,EX1," + past + ",12", "EXP-2,EX1,,12", "EXP-3,EX2," + future + ",12")
+                .expect(200)
+                .object()
+                .getJsonArray("ids")
+                .getString(0);
+        other.send(header, "OTH-1,EX1,,12").expect(200);
+        APPLICATION.settleAndPublish();
+        TestGate.assertDecision(gate.scan("EXP-2"), "QUARANTINE", "AGAINST_RULE");
+        TestGate.assertDecision(gate.scan("EXP-3"), "ACCEPT");
+        TestGate.assertDecision(TestGate.open(BRAND, other.part()).scan("OTH-1"), "ACCEPT");
+        APPLICATION.settleAndPublish();
+
+        assertThat(foundry.send(header, "EXP-3,EX2," + past + ",12")
+                        .expect(200)
+                        .object()
+                        .getInt("changed"))
+                .isEqualTo(1);
+        Body sale = Body.of("batch", batch).and("first", 2).and("last", 2).in("DE-HH");
+        assertThat(BRAND.admin.post("sales", sale).faults()).containsExactly("capture.expired");
+        String code = TestCodes.first(batch, 3).getLast().value();
+        assertThat(APPLICATION.the(VerdictService.class).verify(code).reasons())
+                .anyMatch(reason -> reason.detail().equals("status.expired"));
+        assertThat(BRAND.organisation.as(
+                        Role.BRAND_USER,
+                        () -> APPLICATION
+                                .the(UnitOfWork.class)
+                                .readOnly(() -> APPLICATION
+                                        .the(StoppedGoodsFinder.class)
+                                        .expired(APPLICATION.clock().instant()))))
+                .hasEntrySatisfying(
+                        batch, listed -> assertThat(listed.cardinality()).isEqualTo(3));
+
+        foundry.send(header, "EXP-1,EX1," + future + ",12").expect(200);
+        TestGate.assertDecision(gate.scan("EXP-1"), "ACCEPT");
     }
 
     @Test
