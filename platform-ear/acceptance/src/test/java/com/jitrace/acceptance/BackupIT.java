@@ -8,7 +8,7 @@ import com.jitrace.acceptance.browser.ProofPanel;
 import com.jitrace.acceptance.browser.RestoreWalk;
 import com.jitrace.launcher.RunningPlatform;
 import com.jitrace.launcher.backup.BackupCommands;
-import com.jitrace.launcher.backup.CurrentSignInRightsFile;
+import com.jitrace.launcher.database.JdbcStatements;
 import com.jitrace.launcher.home.SecretFiles;
 import com.jitrace.launcher.process.DeadlinePoller;
 import com.jitrace.launcher.process.PortOwnerFinder;
@@ -20,7 +20,6 @@ import com.microsoft.playwright.Playwright;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
@@ -29,7 +28,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +66,7 @@ class BackupIT {
     void aRestoreKeepsWhatWasAcceptedBeforeRevivesNothingRevokedAndTellsTheBrand() throws Exception {
         Path lost = Running.newHome("lost");
         Path folder = Running.newHome("file");
-        Path file = folder.resolve("backup.tar.gz");
+        Path file = folder.resolve("backup.tar.gz.gpg");
         List<String> before;
         String journey;
         List<String[]> codes;
@@ -76,6 +74,7 @@ class BackupIT {
         EndedRights rights;
         String lostSale;
         LaterTrade later;
+        Path recoveryKey;
         int monitors = PortOwnerFinder.choose("127.0.0.1", 0);
         try (DemoSite site = DemoSite.start(
                 lost,
@@ -87,6 +86,7 @@ class BackupIT {
             sell(brand, codes.getFirst());
             journey = journey(brand, codes.getFirst());
             theScheduledBackupIsMeasured(lost, monitors);
+            recoveryKey = Backups.takeRecoveryKey(lost);
             before = backUpUnderUse(brand, codes, lost, file);
 
             brand.postApproved(
@@ -96,10 +96,10 @@ class BackupIT {
             later = new LaterTrade(site);
             rights.end(site);
             lostSale = sell(brand, codes.getLast());
-            awaitNextAccessFile(site, folder);
+            keepLotOutOfTheAccessFile(site, brand, later.unsoldLabel());
         }
 
-        Path home = restore(file, lost);
+        Path home = restore(file, lost, recoveryKey);
         SecretFiles.replaceKey(home.resolve("keys/kek"));
         try (DemoSite site = DemoSite.start(home, Map.of())) {
             later.stands(site);
@@ -132,20 +132,21 @@ class BackupIT {
         assertThat(verify(lost, home)).isNotEqualTo(FORK);
     }
 
-    private Path restore(Path file, Path newer) throws IOException {
+    private Path restore(Path file, Path newer, Path recoveryKey) throws IOException {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
         Path home = Running.newHome("new");
-        assertThat(BackupCommands.restore(
-                        settings(home), List.of(file.toString(), "--newer", newer.toString()), this::say))
-                .as(said.toString())
-                .isZero();
-        assertThat(said.toString())
+        assertThat(Backups.restore(home, file, recoveryKey, "--newer", newer.toString()))
                 .contains(
                         "in epoch 1, with new keys",
                         "keeps what the newer chain has certified",
-                        "revoked keys are as of");
-        assertThat(BackupCommands.restore(settings(home), List.of(file.toString()), this::say))
+                        "revoked keys are as of",
+                        "Holds, marks, recalls")
+                .doesNotContain("WARNING");
+        assertThat(BackupCommands.restore(
+                        settings(home),
+                        List.of(file.toString(), "--recovery-key", recoveryKey.toString(), "--without-newer"),
+                        this::say))
                 .isEqualTo(1);
         assertThat(said.getLast()).contains("has data already: chain, db");
         if (TestSize.isFull()) {
@@ -155,32 +156,22 @@ class BackupIT {
     }
 
     private static void theScheduledBackupIsMeasured(Path home, int port) throws IOException {
-        boolean made =
-                DeadlinePoller.await(Duration.ofMinutes(10), () -> Files.exists(home.resolve("run/last-backup")));
-        Path fault = home.resolve("tmp/backup-fault");
-        assertThat(made)
-                .as("a scheduled backup %s", !made && Files.exists(fault) ? Files.readString(fault) : "")
-                .isTrue();
+        Backups.awaitScheduled(home);
         assertThat(Web.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/metrics")))
                         .body())
                 .contains("\njitrace_backup_age_seconds ", "\njitrace_ready 1.0", "\njitrace_mail_waiting ");
     }
 
-    private static void awaitNextAccessFile(DemoSite site, Path folder) throws SQLException {
-        Instant now = Instant.now().plusSeconds(1);
-        try (Connection control = site.connect("")) {
-            Path file = CurrentSignInRightsFile.in(folder, control).file();
-            assertThat(DeadlinePoller.await(
-                            Duration.ofMinutes(2), () -> momentOf(file).isAfter(now)))
-                    .isTrue();
-        }
-    }
-
-    private static Instant momentOf(Path accessFile) {
-        try {
-            return Instant.parse(Files.readAllLines(accessFile).getFirst().replaceFirst(".* ", ""));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    /** As if it had been released in the last seconds, so that the brand has a lot to name. */
+    private static void keepLotOutOfTheAccessFile(DemoSite site, Client brand, String[] code) throws SQLException {
+        String product =
+                brand.get("/api/v1/products").asJsonArray().getJsonObject(0).getString("id");
+        try (Connection database = site.databaseWithProduct(product)) {
+            assertThat(JdbcStatements.update(
+                            database,
+                            "UPDATE production_lot SET created_at = 0 WHERE label = ?",
+                            List.of("L-" + batch(code))))
+                    .isOne();
         }
     }
 

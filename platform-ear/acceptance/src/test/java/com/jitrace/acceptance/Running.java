@@ -2,6 +2,7 @@ package com.jitrace.acceptance;
 
 import com.jitrace.launcher.RunningPlatform;
 import com.jitrace.launcher.home.DataFolder;
+import com.jitrace.launcher.settings.BackupSchedule;
 import com.jitrace.launcher.settings.LauncherSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -74,6 +75,7 @@ public final class Running {
         }
         try {
             DataFolder.delete(home);
+            DataFolder.delete(BackupSchedule.defaultFolder(home));
         } catch (IOException e) {
             System.out.println(home + " could not be removed: " + e.getMessage());
         }

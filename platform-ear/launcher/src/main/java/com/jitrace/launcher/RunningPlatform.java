@@ -41,6 +41,7 @@ public final class RunningPlatform implements AutoCloseable {
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private volatile boolean closed;
     private volatile @Nullable DataFolder folder;
+    private volatile @Nullable ScheduledBackups backups;
     private @Nullable RunningDatabase database;
     private InstalledDatabaseState installed = InstalledDatabaseState.NOTHING;
     private List<AdditionalDatabaseServer> furtherServers = List.of();
@@ -99,7 +100,9 @@ public final class RunningPlatform implements AutoCloseable {
             opened(new HousekeepingTask(home, new DatabaseServerList(DatabaseAdminAccess.to(db), furtherServers), say));
             validators = opened(ValidatorProcesses.start(home, settings.application(), installed.height(), say));
             server = opened(deploy(home, db));
-            opened(new ScheduledBackups(settings, DatabaseAdminAccess.to(db), say));
+            settings.backups()
+                    .ifPresent(schedule -> backups = opened(ScheduledBackups.start(
+                            settings, schedule, DatabaseAdminAccess.to(db), furtherServers, say)));
         } catch (RuntimeException e) {
             close();
             throw e;
@@ -301,6 +304,7 @@ public final class RunningPlatform implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        Optional.ofNullable(backups).ifPresent(ScheduledBackups::close);
         DataFolder home = folder;
         if (home != null) {
             home.stopChildren();

@@ -3,6 +3,7 @@ package com.jitrace.acceptance.browser;
 import static com.jitrace.acceptance.browser.Release.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.acceptance.Backups;
 import com.jitrace.acceptance.Running;
 import com.jitrace.launcher.backup.BackupCommands;
 import com.jitrace.launcher.database.DatabaseAdminAccess;
@@ -28,13 +29,20 @@ class ReleasedBackupsIT {
     void aBackupOfAReleaseIsMarkedAsRestored(String release) throws Exception {
         Path old = Release.named(release).unpack();
         Path home = Running.newHome("new");
-        String file = Running.newHome("file").resolve("backup.tar.gz").toString();
+        String file = Running.newHome("file").resolve("backup.tar.gz.gpg").toString();
         DataFolder.delete(old.resolve("chain/state"));
 
         assertThat(BackupCommands.backup(settings(old), List.of(file), said::add))
                 .as("%s", said)
                 .isZero();
-        assertThat(BackupCommands.restore(settings(home), List.of(file), said::add))
+        assertThat(BackupCommands.restore(
+                        settings(home),
+                        List.of(
+                                file,
+                                "--without-newer",
+                                "--recovery-key",
+                                Backups.takeRecoveryKey(old).toString()),
+                        said::add))
                 .as("%s", said)
                 .isZero();
         assertThat(BackupCommands.markRestored(
@@ -49,6 +57,12 @@ class ReleasedBackupsIT {
                 Connection control = DatabaseAdminAccess.to(database).connect()) {
             assertThat(JdbcStatements.texts(control, "SELECT kind FROM jitracecontrol.pending_restore ORDER BY id"))
                     .startsWith("restored", "backup", "suspend", "restored", "backup", "compared");
+            assertThat(
+                            JdbcStatements.texts(
+                                    control,
+                                    "SELECT password_hash FROM jitracecontrol.account WHERE disabled_at = 0 AND roles LIKE '%BRAND_ADMIN%'"))
+                    .as("without an access file")
+                    .containsOnly("");
         }
     }
 }

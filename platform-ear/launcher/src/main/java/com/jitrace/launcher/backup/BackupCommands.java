@@ -1,8 +1,14 @@
 package com.jitrace.launcher.backup;
 
+import com.jitrace.launcher.database.AdditionalDatabaseServer;
+import com.jitrace.launcher.database.DatabaseAdminAccess;
+import com.jitrace.launcher.home.DataFolder;
+import com.jitrace.launcher.home.ScratchFolder;
+import com.jitrace.launcher.settings.BackupSchedule;
 import com.jitrace.launcher.settings.LauncherSettings;
 import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -10,15 +16,18 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** {@code backup} and {@code restore}: 0 when done, 1 when refused or failed, with one sentence that says why. */
+/** The commands around backups: 0 when done, 1 when refused or failed, with one sentence that says why. */
 public final class BackupCommands {
     private static final int REFUSED = 1;
     private static final String WITHOUT_KEYS = "--without-keys";
-    private static final DateTimeFormatter NAME =
-            DateTimeFormatter.ofPattern("'jitrace-'yyyyMMdd-HHmmss'.tar.gz'").withZone(ZoneOffset.UTC);
+    private static final String SCHEDULED = "--scheduled";
+    private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("'jitrace-'yyyyMMdd-HHmmss'.tar.gz.gpg'")
+            .withZone(ZoneOffset.UTC);
 
     private BackupCommands() {}
 
@@ -26,32 +35,78 @@ public final class BackupCommands {
         void run() throws IOException, SQLException;
     }
 
-    /** @param arguments a file that ends with .tar.gz, or a folder for a file with the time in its name; and {@code --without-keys} */
+    /** @param arguments a file, a folder for a file with the time in its name, or nothing for the backup folder; and {@code --without-keys} */
     public static int backup(LauncherSettings settings, List<String> arguments, Consumer<String> say) {
+        if (arguments.equals(List.of(SCHEDULED))) {
+            return done("The backups cannot be scheduled: ", say, () -> runSchedule(settings, say));
+        }
         List<String> places = new ArrayList<>(arguments);
         boolean keys = !places.remove(WITHOUT_KEYS);
-        if (places.size() != 1 || places.get(0).startsWith("-")) {
-            say.accept("usage: backup <file.tar.gz or folder> [" + WITHOUT_KEYS + "]");
+        if (places.size() > 1 || places.stream().anyMatch(place -> place.startsWith("-"))) {
+            say.accept("usage: backup [<file.tar.gz.gpg or folder>] [" + WITHOUT_KEYS + "] | backup " + SCHEDULED);
             return REFUSED;
         }
         return done("The backup failed: ", say, () -> {
-            Path file = Path.of(places.get(0)).toAbsolutePath().normalize();
+            Path file = places.isEmpty()
+                    ? claimedFolder(settings).path()
+                    : Path.of(places.get(0)).toAbsolutePath().normalize();
             if (Files.isDirectory(file)) {
                 file = file.resolve(NAME.format(Instant.now()));
-            } else if (!file.toString().endsWith(".tar.gz")) {
-                throw new StartFailedException(file + " is no folder, and a backup's name ends with .tar.gz");
+            } else if (!file.toString().matches(".*\\.(gpg|tar\\.gz)")) {
+                throw new StartFailedException(file + " is no folder, and a backup's name ends with .tar.gz.gpg");
             }
             new BackupWriter(settings, keys, say).into(file);
         });
     }
 
-    /** @param arguments the file that {@link #backup} wrote, and {@link RestoreOptions} */
+    private static BackupFolder claimedFolder(LauncherSettings settings) throws IOException {
+        BackupWriter.requireChain(settings.home());
+        BackupFolder folder = new BackupFolder(
+                settings.backups()
+                        .orElseThrow(() -> new StartFailedException(
+                                "The demo has no backup folder: name one (JITRACE_BACKUP_FOLDER)")),
+                settings.home());
+        Files.createDirectories(settings.home().resolve("run"));
+        folder.claim();
+        return folder;
+    }
+
+    /** Runs beside a full server, which has no launcher, until the process is stopped. */
+    private static void runSchedule(LauncherSettings settings, Consumer<String> say) throws IOException {
+        if (DataFolder.inUse(settings.home())) {
+            throw new StartFailedException(
+                    "The launcher runs in " + settings.home() + ", and makes the scheduled backups itself");
+        }
+        BackupSchedule schedule = claimedFolder(settings).schedule();
+        Files.createDirectories(settings.home().resolve("tmp"));
+        ScratchFolder scratch = ScratchFolder.create();
+        ScheduledBackups backups = ScheduledBackups.start(
+                settings,
+                schedule,
+                DatabaseAdminAccess.ofRunning(settings, scratch.path()),
+                AdditionalDatabaseServer.all(settings, scratch.path()),
+                say);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            backups.close();
+            scratch.close();
+        }));
+        new CompletableFuture<Void>().join();
+    }
+
+    /** @param arguments the file that {@link #backup} wrote, or a folder for its newest backup; and {@link RestoreOptions} */
     public static int restore(LauncherSettings settings, List<String> arguments, Consumer<String> say) {
         return done("The restore failed: ", say, () -> {
-            RestoreOptions options = options("restore <file.tar.gz>", arguments);
-            new BackupRestorer(settings, options, say)
-                    .from(Path.of(options.subject()).toAbsolutePath().normalize());
+            RestoreOptions options = RestoreOptions.read("restore <backup or its folder>", arguments);
+            Path place = Path.of(options.subject()).toAbsolutePath().normalize();
+            new BackupRestorer(settings, options, say).from(Files.isDirectory(place) ? newestIn(place) : place);
         });
+    }
+
+    private static Path newestIn(Path folder) throws IOException {
+        return BackupFolder.newestFirst(folder, "jitrace-(scheduled-)?\\d{8}-\\d{6}\\.tar\\.gz(\\.gpg)?").stream()
+                .max(Comparator.comparing(
+                        file -> String.valueOf(file.getFileName()).replaceAll("\\D", "")))
+                .orElseThrow(() -> new StartFailedException("There is no backup in " + folder));
     }
 
     /** @param arguments the time of the copy that was put back, and {@link RestoreOptions} */
@@ -59,13 +114,26 @@ public final class BackupCommands {
         return done(
                 "The restore was not marked: ",
                 say,
-                () -> new MarkDataRestoredCommand(settings, options("mark-restored <time of the copy>", arguments), say)
+                () -> new MarkDataRestoredCommand(
+                                settings, RestoreOptions.read("mark-restored <time of the copy>", arguments), say)
                         .mark());
     }
 
-    private static RestoreOptions options(String usage, List<String> arguments) {
-        return RestoreOptions.read(arguments)
-                .orElseThrow(() -> new StartFailedException("usage: " + usage + RestoreOptions.USAGE));
+    /** @param input has the operator's copy of the key, for {@code confirm} and {@code use} */
+    public static int recoveryKey(
+            LauncherSettings settings, List<String> arguments, InputStream input, Consumer<String> say) {
+        return done("The recovery key was not changed: ", say, () -> {
+            BackupWriter.requireChain(settings.home());
+            new RecoveryKeyCommand(new RecoveryKeyStore(settings.home()), input, say).run(arguments);
+        });
+    }
+
+    /** What {@code doctor} says of the recovery key; throws while the operator has something to do. */
+    public static String checkRecoveryKey(Path home) {
+        if (!new RecoveryKeyStore(home).isConfirmed()) {
+            throw new StartFailedException(RecoveryKeyCommand.TAKE_IT);
+        }
+        return "confirmed, and no longer on this machine";
     }
 
     private static int done(String failure, Consumer<String> say, Work work) {

@@ -1,61 +1,49 @@
 package com.jitrace.launcher.backup;
 
-import com.jitrace.launcher.home.SecretFiles;
 import com.jitrace.launcher.trouble.StartFailedException;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Set;
 import java.util.zip.Deflater;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
 import org.apache.commons.compress.compressors.gzip.GzipParameters;
 
-/** A new .tar.gz that only its owner can read. It gets its name when it is complete and durable. */
+/** A new .tar.gz inside an {@link EncryptedFile}. */
 final class BackupFile implements AutoCloseable {
     private static final int OWNER_ONLY = 0600;
     private static final int COPY_BYTES = 1 << 16;
 
-    private final Path file;
-    private final Path unfinished;
-    private final FileChannel channel;
+    private final EncryptedFile file;
+    private final FileStore disk;
+    private final long reserveBytes;
     private final TarArchiveOutputStream out;
 
-    private BackupFile(Path file, Path unfinished, FileChannel channel) throws IOException {
+    private BackupFile(EncryptedFile file, FileStore disk, long reserveBytes) throws IOException {
         this.file = file;
-        this.unfinished = unfinished;
-        this.channel = channel;
+        this.disk = disk;
+        this.reserveBytes = reserveBytes;
         GzipParameters fast = new GzipParameters();
         fast.setCompressionLevel(Deflater.BEST_SPEED);
-        OutputStream plain = new BufferedOutputStream(Channels.newOutputStream(channel), COPY_BYTES);
-        out = new TarArchiveOutputStream(new GzipCompressorOutputStream(plain, fast), "UTF-8");
+        fast.setBufferSize(COPY_BYTES);
+        out = new TarArchiveOutputStream(new GzipCompressorOutputStream(file.content(), fast), "UTF-8");
         out.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
         out.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
     }
 
-    static BackupFile create(Path file) throws IOException {
+    /** @param reserveBytes of the disk that the backup must leave free */
+    static BackupFile create(Path file, RecoveryPublicKey key, long reserveBytes) throws IOException {
         if (Files.exists(file)) {
             throw new StartFailedException(file + " exists already: choose another name");
         }
-        Path unfinished = file.resolveSibling(file.getFileName() + ".part");
-        Files.deleteIfExists(unfinished);
-        return new BackupFile(
-                file,
-                unfinished,
-                FileChannel.open(
-                        unfinished,
-                        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))));
+        FileStore disk = Files.getFileStore(file.resolveSibling(""));
+        return new BackupFile(EncryptedFile.create(file, key), disk, reserveBytes);
     }
 
     void put(String name, byte[] content) throws IOException {
@@ -95,6 +83,10 @@ final class BackupFile implements AutoCloseable {
     }
 
     private void begin(String name, long bytes) throws IOException {
+        if (reserveBytes > 0 && disk.getUsableSpace() - bytes < reserveBytes) {
+            throw new StartFailedException("The backup would leave the data less than " + reserveBytes / 1_000_000
+                    + " MB of their disk: make room, or put the backups on another disk (JITRACE_BACKUP_FOLDER)");
+        }
         TarArchiveEntry entry = new TarArchiveEntry(name);
         entry.setSize(bytes);
         entry.setMode(OWNER_ONLY);
@@ -104,17 +96,12 @@ final class BackupFile implements AutoCloseable {
     /** Makes the file durable and gives it its name. */
     void finish() throws IOException {
         out.close();
-        try (FileChannel written = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
-            written.force(true);
-        }
-        Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
-        SecretFiles.syncFolderOf(file);
+        file.finish();
     }
 
     /** Without {@link #finish} nothing stays. */
     @Override
     public void close() throws IOException {
-        channel.close();
-        Files.deleteIfExists(unfinished);
+        file.close();
     }
 }

@@ -13,14 +13,15 @@ import com.jitrace.launcher.settings.LauncherSettings.DatabaseChoice.External;
 import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,8 +57,11 @@ final class BackupRestorer {
         if (!Files.isRegularFile(file)) {
             throw new StartFailedException("There is no backup " + file);
         }
-        try (TarArchiveInputStream in = new TarArchiveInputStream(
-                new GzipCompressorInputStream(new BufferedInputStream(Files.newInputStream(file))), "UTF-8")) {
+        try (InputStream content = isPlain(file)
+                        ? Files.newInputStream(file)
+                        : BackupDecryptor.of(options.keyFiles()).open(file);
+                TarArchiveInputStream in = new TarArchiveInputStream(
+                        new GzipCompressorInputStream(new BufferedInputStream(content)), "UTF-8")) {
             TarArchiveEntry first = in.getNextEntry();
             if (first == null || !first.getName().equals(BackupManifest.NAME)) {
                 throw new StartFailedException(file + " is no backup of JiTrace");
@@ -67,13 +71,21 @@ final class BackupRestorer {
             new ChainCommandRunner(settings).check();
             RestoreMarker mark;
             try (DataFolder folder = DataFolder.open(home, say)) {
-                mark = fill(folder, in, label, file.resolveSibling(""));
+                mark = fill(folder, in, label, file);
             } catch (IOException | SQLException | RuntimeException e) {
                 empty();
                 throw e;
             }
             tell(label);
             mark.tell(say);
+        }
+    }
+
+    /** Earlier versions did not encrypt. */
+    private static boolean isPlain(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] start = in.readNBytes(2);
+            return GzipCompressorInputStream.matches(start, start.length);
         }
     }
 
@@ -102,7 +114,7 @@ final class BackupRestorer {
         }
     }
 
-    private RestoreMarker fill(DataFolder folder, TarArchiveInputStream in, BackupManifest label, Path backups)
+    private RestoreMarker fill(DataFolder folder, TarArchiveInputStream in, BackupManifest label, Path file)
             throws IOException, SQLException {
         RestoreMarker mark;
         try (RunningDatabase database = settings.database() instanceof External external
@@ -121,10 +133,15 @@ final class BackupRestorer {
                     }
                 }
                 databases.finish(say);
+                AccessFileRestorer accessFileRestorer = new AccessFileRestorer(settings, options, say);
+                Optional<AccessFile> access = accessFileRestorer.find(servers, List.of(file.resolveSibling("")));
                 mark = RestoreMarker.of(settings, options, label.moment(), label.height(), say);
                 mark.store(servers.connection(External.FIRST));
-                applyAccessFile(backups, servers.connection(External.FIRST), label);
+                accessFileRestorer.restore(servers, mark, access);
                 goOn();
+                keepRecoveryKey(access.map(AccessFile::file)
+                        .filter(one -> one.toString().endsWith(AccessFile.ENCRYPTED))
+                        .orElse(file));
             } catch (IOException | SQLException | RuntimeException e) {
                 databases.undo(e);
                 throw e;
@@ -134,13 +151,20 @@ final class BackupRestorer {
         return mark;
     }
 
-    private void applyAccessFile(Path backups, Connection control, BackupManifest label)
-            throws IOException, SQLException {
-        CurrentSignInRightsFile access = CurrentSignInRightsFile.in(backups, control);
-        say.accept(access.apply(control, label.moment(), say)
-                .map(moment -> "Passwords, roles, disabled people and revoked keys are as of " + moment + ".")
-                .orElse("WARNING: there is no newer " + access.file()
-                        + ", so administrators and passwords are those of the backup."));
+    /** Later backups are encrypted to the key of the youngest file, because that of an older backup may have been replaced. */
+    private void keepRecoveryKey(Path youngest) throws IOException {
+        RecoveryKeyStore store = new RecoveryKeyStore(home);
+        if (!isPlain(youngest) && Files.notExists(store.privateFile())) {
+            RecoveryKey key = BackupDecryptor.of(options.keyFiles()).keyOf(youngest);
+            if (options.keyFiles().stream().anyMatch(file -> file.endsWith(RecoveryKeyStore.PRIVATE_FILE))) {
+                store.keepUntilConfirmed(key);
+                say.accept(RecoveryKeyCommand.TAKE_IT + ".");
+            } else {
+                store.confirm(key);
+                say.accept("Backups go on with the recovery key "
+                        + key.publicHalf().id() + ". Delete its file from this machine.");
+            }
+        }
     }
 
     /** Deletes what an unfinished restore has put into the folder, so that it can be repeated. */

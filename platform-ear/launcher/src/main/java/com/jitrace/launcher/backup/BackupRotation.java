@@ -1,7 +1,6 @@
 package com.jitrace.launcher.backup;
 
 import com.jitrace.launcher.home.SecretFiles;
-import com.jitrace.launcher.settings.BackupSchedule;
 import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,11 +11,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Makes a backup when the newest one in the folder is too old, and then deletes the oldest. So restarts neither skip nor repeat one. */
 final class BackupRotation {
@@ -24,26 +24,36 @@ final class BackupRotation {
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(30);
 
     static final String FAULT_FILE = "tmp/backup-fault";
+    static final String BASIS_FILE = "run/backup-basis";
     static final Duration PAUSE_MAX = Duration.ofMinutes(15);
+
+    /** So many stay also when the disk is full. */
+    private static final int KEPT_MIN = 2;
+
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern(
-                    "'jitrace-scheduled-'yyyyMMdd-HHmmss'.tar.gz'")
+                    "'jitrace-scheduled-'yyyyMMdd-HHmmss'.tar.gz.gpg'")
             .withZone(ZoneOffset.UTC);
-    private static final String NAMES = "jitrace-scheduled-\\d{8}-\\d{6}\\.tar\\.gz";
+    private static final String PLAIN_NAMES = "jitrace-scheduled-\\d{8}-\\d{6}\\.tar\\.gz";
+    private static final String NAMES = PLAIN_NAMES + "(\\.gpg)?";
 
     interface Backup {
         void into(Path file) throws IOException, SQLException;
+
+        /** A text that changes with whatever earlier backups must not lack, such as a new brand's keys. */
+        String basis() throws IOException, SQLException;
+
+        /** How much may be written into the folder. */
+        long roomBytes() throws IOException;
     }
 
-    private final BackupSchedule schedule;
-    private final Path faultFile;
+    private final BackupFolder folder;
     private final Backup backup;
     private final Consumer<String> say;
     private Instant pausedUntil = Instant.MIN;
     private Duration pause = FIRST_PAUSE;
 
-    BackupRotation(BackupSchedule schedule, Path home, Backup backup, Consumer<String> say) {
-        this.schedule = schedule;
-        this.faultFile = home.resolve(FAULT_FILE);
+    BackupRotation(BackupFolder folder, Backup backup, Consumer<String> say) {
+        this.folder = folder;
         this.backup = backup;
         this.say = say;
     }
@@ -53,19 +63,10 @@ final class BackupRotation {
             return;
         }
         try {
-            schedule.checkFolder();
-            Path file = fileOf(now);
-            Path tooOld = fileOf(now.minus(Duration.ofHours(schedule.everyHours())));
-            // a name from the future, after a wrong clock, must not stop the backups
-            List<Path> earlier = newestFirst(NAMES).stream()
-                    .filter(one -> one.compareTo(file) <= 0)
-                    .toList();
-            if (earlier.isEmpty() || earlier.getFirst().compareTo(tooOld) <= 0) {
-                delete(newestFirst(NAMES + "\\.part"));
-                backup.into(file);
-                delete(earlier.stream().skip(schedule.kept() - 1L).toList());
-            }
-            Files.deleteIfExists(faultFile);
+            folder.claim();
+            backUpIfDue(now);
+            encryptPlainBackups();
+            Files.deleteIfExists(folder.home().resolve(FAULT_FILE));
             pause = FIRST_PAUSE;
         } catch (IOException | SQLException | RuntimeException e) {
             pausedUntil = now.plus(pause);
@@ -74,16 +75,51 @@ final class BackupRotation {
         }
     }
 
+    private void backUpIfDue(Instant now) throws IOException, SQLException {
+        Path file = fileOf(now);
+        Path tooOld = fileOf(now.minus(Duration.ofHours(folder.schedule().everyHours())));
+        // a name from the future, after a wrong clock, must not stop the backups
+        List<Path> earlier = newestFirst(NAMES).stream()
+                .filter(one -> one.compareTo(file) <= 0)
+                .collect(Collectors.toCollection(ArrayList::new));
+        Path basisFile = folder.home().resolve(BASIS_FILE);
+        String basis = backup.basis();
+        boolean sameBasis =
+                Files.exists(basisFile) && Files.readString(basisFile).equals(basis);
+        if (earlier.isEmpty() || earlier.getFirst().compareTo(tooOld) <= 0 || !sameBasis) {
+            delete(newestFirst(NAMES + Pattern.quote(EncryptedFile.UNFINISHED)));
+            // twice the last size, because the data have grown since
+            while (earlier.size() > KEPT_MIN && backup.roomBytes() < 2 * Files.size(earlier.getFirst())) {
+                say.accept("WARNING: the disk is nearly full, so " + earlier.getLast() + " is deleted early");
+                Files.delete(earlier.removeLast());
+            }
+            backup.into(file);
+            SecretFiles.replacePrivate(basisFile, basis.getBytes(StandardCharsets.UTF_8));
+            delete(earlier.stream().skip(folder.schedule().kept() - 1L).toList());
+        }
+    }
+
+    /** Those of earlier versions stay as they are until the operator has the key, because they may be all that outlives this machine. */
+    private void encryptPlainBackups() throws IOException {
+        RecoveryKeyStore keys = new RecoveryKeyStore(folder.home());
+        if (keys.isConfirmed()) {
+            for (Path plain : newestFirst(PLAIN_NAMES)) {
+                try (EncryptedFile encrypted = EncryptedFile.create(Path.of(plain + ".gpg"), keys.current())) {
+                    Files.copy(plain, encrypted.content());
+                    encrypted.finish();
+                }
+                Files.delete(plain);
+            }
+            delete(newestFirst(AccessFile.PLAIN_NAMES));
+        }
+    }
+
     private Path fileOf(Instant moment) {
-        return schedule.folder().resolve(NAME.format(moment));
+        return folder.path().resolve(NAME.format(moment));
     }
 
     private List<Path> newestFirst(String names) throws IOException {
-        try (Stream<Path> files = Files.list(schedule.folder())) {
-            return files.filter(one -> String.valueOf(one.getFileName()).matches(names))
-                    .sorted(Comparator.reverseOrder())
-                    .toList();
-        }
+        return BackupFolder.newestFirst(folder.path(), names);
     }
 
     private static void delete(List<Path> files) throws IOException {
@@ -95,7 +131,7 @@ final class BackupRotation {
     private void report(String why) {
         say.accept("WARNING: the scheduled backup failed and is tried again: " + why);
         try {
-            SecretFiles.replacePrivate(faultFile, why.getBytes(StandardCharsets.UTF_8));
+            SecretFiles.replacePrivate(folder.home().resolve(FAULT_FILE), why.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             say.accept("WARNING: the console cannot be told of it: " + e);
         }

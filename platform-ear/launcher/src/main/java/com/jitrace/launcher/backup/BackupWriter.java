@@ -38,12 +38,16 @@ final class BackupWriter {
         this.say = say;
     }
 
-    void into(Path file) throws IOException, SQLException {
-        Path home = settings.home();
+    static void requireChain(Path home) {
         if (Files.notExists(home.resolve("chain/genesis.json"))) {
             throw new StartFailedException(
                     "There is nothing to back up in " + home + ": it has no chain (JITRACE_HOME)");
         }
+    }
+
+    void into(Path file) throws IOException, SQLException {
+        Path home = settings.home();
+        requireChain(home);
         if (DataFolder.inUse(home)) {
             ofRunning(file);
             return;
@@ -77,7 +81,10 @@ final class BackupWriter {
         }
         long height = snapshot.height();
         ChainBackupPart chain = ChainBackupPart.upTo(height, settings);
-        try (BackupFile backup = BackupFile.create(file)) {
+        RecoveryKeyStore recoveryKeys = new RecoveryKeyStore(settings.home());
+        RecoveryPublicKey recoveryKey = recoveryKeys.current();
+        try (BackupFile backup =
+                BackupFile.create(file, recoveryKey, BackupFolder.reserveBytes(file, settings.home()))) {
             backup.put(BackupManifest.NAME, new BackupManifest(moment, height, keys).text());
             new BackedUpDataFiles(settings, keys).write(backup);
             chain.write(backup);
@@ -90,11 +97,12 @@ final class BackupWriter {
                 settings.home().resolve("run/last-backup"), moment.toString().getBytes(StandardCharsets.UTF_8));
         say.accept(
                 "Backup of " + moment + ", block " + height + ": " + file + " (" + (Files.size(file) >> 10) + " KB)");
-        say.accept(
-                keys
-                        ? "It holds all keys, so only its owner may read it. Who has it can read and sign everything."
-                        : "It holds no key-encryption key: keep " + settings.keyFile()
-                                + " elsewhere. It holds the keys of operators"
-                                + " and validators, so only its owner may read it.");
+        say.accept("It is encrypted to the recovery key " + recoveryKey.id() + ".");
+        if (!recoveryKeys.isConfirmed()) {
+            say.accept("WARNING: " + RecoveryKeyCommand.TAKE_IT + ".");
+        }
+        if (!keys) {
+            say.accept("It holds no key-encryption key: keep " + settings.keyFile() + " elsewhere.");
+        }
     }
 }

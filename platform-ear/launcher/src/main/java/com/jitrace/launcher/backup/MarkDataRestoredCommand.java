@@ -1,20 +1,23 @@
 package com.jitrace.launcher.backup;
 
+import com.jitrace.launcher.database.AdditionalDatabaseServer;
 import com.jitrace.launcher.database.DatabaseAdminAccess;
 import com.jitrace.launcher.database.EmbeddedDatabase;
 import com.jitrace.launcher.database.ExternalDatabase;
 import com.jitrace.launcher.database.InstalledDatabaseState;
 import com.jitrace.launcher.database.RunningDatabase;
 import com.jitrace.launcher.home.DataFolder;
+import com.jitrace.launcher.placement.DatabaseServerList;
 import com.jitrace.launcher.settings.LauncherSettings;
 import com.jitrace.launcher.settings.LauncherSettings.DatabaseChoice.External;
 import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Lets the next start treat data like a restored backup, after they were put back by other means. */
@@ -28,14 +31,19 @@ record MarkDataRestoredCommand(LauncherSettings settings, RestoreOptions options
                 RunningDatabase database = settings.database() instanceof External external
                         ? ExternalDatabase.check(external, folder, say)
                         : EmbeddedDatabase.start(folder);
-                Connection control = DatabaseAdminAccess.to(database).connect()) {
+                DatabaseServerList servers = new DatabaseServerList(
+                        DatabaseAdminAccess.to(database), AdditionalDatabaseServer.all(settings, folder.tmp()))) {
+            AccessFileRestorer accessFileRestorer = new AccessFileRestorer(settings, options, say);
+            Optional<AccessFile> access = accessFileRestorer.find(servers, List.of());
             RestoreMarker mark = RestoreMarker.of(
                     settings,
                     options,
                     backup,
                     InstalledDatabaseState.at(database).height(),
                     say);
-            mark.store(control);
+            mark.store(servers.connection(External.FIRST));
+            accessFileRestorer.restore(servers, mark, access);
+            Files.deleteIfExists(settings.home().resolve(BackupRotation.BASIS_FILE));
             mark.tell(say);
             mark.adopted().ifPresent(blocks -> say.accept("Before the start, run: chain.jar renew " + settings.home()));
         }

@@ -5,7 +5,6 @@ import com.jitrace.launcher.database.JdbcStatements;
 import com.jitrace.launcher.settings.LauncherSettings;
 import java.io.IOException;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
@@ -61,31 +60,27 @@ public record RestoreMarker(
                 "CREATE TABLE IF NOT EXISTS " + TABLE
                         + " (id BIGINT NOT NULL AUTO_INCREMENT PRIMARY KEY, kind VARCHAR(10) NOT NULL, content MEDIUMTEXT NOT NULL) DEFAULT CHARSET utf8mb4 COLLATE utf8mb4_unicode_ci");
         JdbcStatements.execute(control, "START TRANSACTION");
-        try (PreparedStatement insert =
-                control.prepareStatement("INSERT INTO " + TABLE + " (kind, content) VALUES (?, ?)")) {
-            add(insert, "restored", Long.toString(restored.toEpochMilli()));
-            add(insert, "backup", Long.toString(backup.toEpochMilli()));
-            if (!keepKeys) {
-                add(insert, "suspend", "");
-            }
-            if (adopted.isPresent()) {
-                add(insert, "after", Long.toString(adopted.get().after()));
-                add(insert, "adopted", Long.toString(adopted.get().last()));
-            }
-            if (laterEntries.isPresent()) {
-                add(insert, "compared", "");
-                for (String entry : laterEntries.get()) {
-                    add(insert, "entry", entry);
-                }
+        add(control, "restored", Long.toString(restored.toEpochMilli()));
+        add(control, "backup", Long.toString(backup.toEpochMilli()));
+        if (!keepKeys) {
+            add(control, "suspend", "");
+        }
+        if (adopted.isPresent()) {
+            add(control, "after", Long.toString(adopted.get().after()));
+            add(control, "adopted", Long.toString(adopted.get().last()));
+        }
+        if (laterEntries.isPresent()) {
+            add(control, "compared", "");
+            for (String entry : laterEntries.get()) {
+                add(control, "entry", entry);
             }
         }
         JdbcStatements.execute(control, "COMMIT");
     }
 
-    private static void add(PreparedStatement insert, String kind, String content) throws SQLException {
-        insert.setString(1, kind);
-        insert.setString(2, content);
-        insert.executeUpdate();
+    static void add(Connection control, String kind, String content) throws SQLException {
+        JdbcStatements.update(
+                control, "INSERT INTO " + TABLE + " (kind, content) VALUES (?, ?)", List.of(kind, content));
     }
 
     void tell(Consumer<String> say) {
@@ -101,9 +96,8 @@ public record RestoreMarker(
             say.accept("It records again what the newer chain has of recalls (" + count("recall")
                     + ") and revocations (" + count("revoke") + "). Its other entries are lost.");
         } else {
-            say.accept(
-                    "WARNING: later codes, sales, owners and recalls are lost. If a node has later blocks, do not start:"
-                            + " put the data back again, and add --newer <its url or folder>");
+            say.accept("WARNING: later codes, sales and owners are lost. If a node has later blocks, do not start:"
+                    + " put the data back again, and add --newer <its url or folder>");
         }
     }
 

@@ -57,7 +57,8 @@ public final class CommandLine {
                 "first-brand",
                 "admits your own brand with a licence, and prints its sign-in link",
                 CommandLine::firstBrand);
-        add("backup", "writes data and keys of one moment to a file, also while it runs", CommandLine::backup);
+        add("backup", "writes data and keys to an encrypted file, also while it runs", CommandLine::backup);
+        add("recovery-key", "shows, confirms or replaces the key that opens backups", CommandLine::recoveryKey);
         add("restore", "puts a backup into an empty data folder", CommandLine::restore);
         add("mark-restored", "treats data that were put back by other means like a restore", CommandLine::markRestored);
         add("replace-key", "replaces the key-encryption key", CommandLine::replaceKey);
@@ -146,6 +147,11 @@ public final class CommandLine {
     private static int backup(UnpackedInstallation installation, List<String> arguments, Consumer<String> tell) {
         installation.refuseRootOnOthersData();
         return BackupCommands.backup(installation.settings(), arguments, tell);
+    }
+
+    private static int recoveryKey(UnpackedInstallation installation, List<String> arguments, Consumer<String> tell) {
+        installation.refuseRootOnOthersData();
+        return BackupCommands.recoveryKey(installation.settings(), arguments, System.in, tell);
     }
 
     private static int restore(UnpackedInstallation installation, List<String> arguments, Consumer<String> tell) {

@@ -1,6 +1,8 @@
 package com.jitrace.launcher.cli;
 
 import com.jitrace.launcher.RunningPlatform;
+import com.jitrace.launcher.backup.BackupCommands;
+import com.jitrace.launcher.backup.BackupFolder;
 import com.jitrace.launcher.backup.ScheduledBackups;
 import com.jitrace.launcher.database.AdditionalDatabaseServer;
 import com.jitrace.launcher.database.DatabaseServerCheck;
@@ -12,7 +14,6 @@ import com.jitrace.launcher.home.ScratchFolder;
 import com.jitrace.launcher.plugins.PluginFolder;
 import com.jitrace.launcher.plugins.PluginJarCheckResults;
 import com.jitrace.launcher.process.PortOwnerFinder;
-import com.jitrace.launcher.settings.BackupSchedule;
 import com.jitrace.launcher.settings.LauncherSettings;
 import com.jitrace.launcher.settings.LauncherSettings.DatabaseChoice.External;
 import com.jitrace.launcher.trouble.StartFailedException;
@@ -77,6 +78,9 @@ final class DoctorCommand {
                 "mail",
                 () -> MailServerProbe.check(settings.web().mail().url()));
         report(say, "NOTE", "backups", this::backups);
+        if (settings.backups().isPresent() && installation.hasChain()) {
+            report(say, "NOTE", "recovery key", () -> BackupCommands.checkRecoveryKey(home));
+        }
         return well && databases;
     }
 
@@ -259,12 +263,24 @@ final class DoctorCommand {
     }
 
     private String backups() {
-        BackupSchedule schedule = settings.backups()
-                .orElseThrow(() -> new StartFailedException("None are scheduled: set JITRACE_BACKUP_FOLDER"));
-        schedule.checkFolder();
-        running.flatMap(launcher -> ScheduledBackups.fault(home)).ifPresent(why -> {
-            throw new StartFailedException("The last one failed: " + why);
-        });
-        return "every " + schedule.everyHours() + " hours into " + schedule.folder();
+        if (settings.backups().isEmpty()) {
+            return "none for the demo, unless JITRACE_BACKUP_FOLDER names a folder";
+        }
+        BackupFolder folder = new BackupFolder(settings.backups().get(), home);
+        String plan = "every " + folder.schedule().everyHours() + " hours into " + folder.path();
+        try {
+            folder.check();
+            running.flatMap(launcher -> ScheduledBackups.fault(home)).ifPresent(why -> {
+                throw new StartFailedException("The last one failed: " + why);
+            });
+            if (folder.isOnDataDisk()) {
+                throw new StartFailedException(
+                        "They are made " + plan
+                                + ", which is on the data's own disk: name a folder on another disk with JITRACE_BACKUP_FOLDER");
+            }
+            return plan;
+        } catch (IOException e) {
+            throw new StartFailedException(folder.path() + " cannot be read: " + e, e);
+        }
     }
 }

@@ -1,6 +1,7 @@
 package com.jitrace.launcher.cli;
 
 import com.jitrace.launcher.home.RunningLauncher;
+import com.jitrace.launcher.settings.BackupSchedule;
 import com.jitrace.launcher.settings.LauncherSettings;
 import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.IOException;
@@ -96,6 +97,12 @@ final class UpgradeCommand {
         Path home = installation.settings().home();
         if (home.startsWith(root)) {
             say.accept("  mv " + home + " " + next.resolve(root.relativize(home)));
+            installation
+                    .settings()
+                    .backups()
+                    .map(BackupSchedule::folder)
+                    .filter(folder -> folder.startsWith(root) && Files.exists(folder))
+                    .ifPresent(folder -> say.accept("  mv " + folder + " " + next.resolve(root.relativize(folder))));
         }
         say.accept("  ln -sfn " + next + " /opt/jitrace && systemctl start jitrace     (the service, as root)");
         say.accept("  " + next.resolve("bin/jitrace") + " start     (without a service)");

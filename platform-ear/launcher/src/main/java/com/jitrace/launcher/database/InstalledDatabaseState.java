@@ -98,7 +98,7 @@ public record InstalledDatabaseState(List<String> databases, int organisations, 
     }
 
     /** The chain's id: SHA-256 over the tag of a genesis and its bytes (docs/spec/formats.md). */
-    private static Optional<String> chainIn(Path home) {
+    public static Optional<String> chainIn(Path home) {
         Path genesis = home.resolve("chain/genesis.json");
         try {
             if (Files.notExists(genesis)) {

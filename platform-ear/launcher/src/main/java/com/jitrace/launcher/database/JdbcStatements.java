@@ -1,6 +1,7 @@
 package com.jitrace.launcher.database;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -45,10 +46,25 @@ public final class JdbcStatements {
         try {
             return list(connection, query, reader);
         } catch (SQLException e) {
-            if (MISSING.contains(e.getErrorCode())) {
+            if (isMissingTable(e)) {
                 return List.of();
             }
             throw e;
+        }
+    }
+
+    /** Whether a statement failed because its table or database does not exist. */
+    public static boolean isMissingTable(SQLException e) {
+        return MISSING.contains(e.getErrorCode());
+    }
+
+    /** Runs a statement whose parameters are texts, and returns the number of rows that it found. */
+    public static int update(Connection connection, String sql, List<String> parameters) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (int i = 0; i < parameters.size(); i++) {
+                statement.setString(i + 1, parameters.get(i));
+            }
+            return statement.executeUpdate();
         }
     }
 

@@ -62,7 +62,8 @@ public final class SqlDump {
         }
     }
 
-    private static String value(ResultSet rows, int column, int type) throws SQLException {
+    /** A value of the present row as an SQL literal. */
+    public static String value(ResultSet rows, int column, int type) throws SQLException {
         if (type == Types.BINARY || type == Types.VARBINARY || type == Types.LONGVARBINARY || type == Types.BLOB) {
             byte[] bytes = rows.getBytes(column);
             return bytes == null ? "NULL" : "x'" + HexFormat.of().formatHex(bytes) + "'";

@@ -8,8 +8,8 @@ package com.jitrace.launcher.placement;
  * @param server has the tables that count
  * @param otherServer the other end of the move, or 0
  */
-record OrganisationPlacement(String id, String name, int server, Stage stage, int otherServer) {
-    enum Stage {
+public record OrganisationPlacement(String id, String name, int server, Stage stage, int otherServer) {
+    public enum Stage {
         SETTLED,
         /** The organisation is paused, and {@code server} is the source. */
         COPYING,
@@ -19,7 +19,7 @@ record OrganisationPlacement(String id, String name, int server, Stage stage, in
         CLEANING
     }
 
-    OrganisationPlacement {
+    public OrganisationPlacement {
         if (!id.matches("[0-9a-f]{32}")) {
             throw new IllegalArgumentException("an organisation id is 32 hex digits, not: " + id);
         }
@@ -29,16 +29,16 @@ record OrganisationPlacement(String id, String name, int server, Stage stage, in
         return new OrganisationPlacement(id, name, newServer, newStage, newOtherServer);
     }
 
-    boolean isPaused() {
+    public boolean isPaused() {
         return stage == Stage.COPYING || stage == Stage.COPIED;
     }
 
-    String label() {
+    public String label() {
         return name.isEmpty() ? id : name;
     }
 
     /** The only database that the organisation's role can use. */
-    String database() {
+    public String database() {
         return "jt" + id.substring(0, 24);
     }
 

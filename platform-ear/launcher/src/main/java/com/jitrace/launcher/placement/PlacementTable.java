@@ -24,7 +24,7 @@ public final class PlacementTable {
     }
 
     /** Sorted by name. */
-    List<OrganisationPlacement> all() throws SQLException {
+    public List<OrganisationPlacement> all() throws SQLException {
         return read(RECORDED + " UNION ALL SELECT id, name, 1, 'SETTLED', 0 FROM " + ORGANISATIONS
                 + " WHERE id NOT IN (SELECT organisation_id FROM " + TABLE + ") ORDER BY 2, 1");
     }

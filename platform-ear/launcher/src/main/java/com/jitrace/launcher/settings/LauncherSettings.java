@@ -316,7 +316,7 @@ public record LauncherSettings(
                 databases.further(),
                 plugins,
                 application,
-                BackupSchedule.read(lookUp, root, home));
+                BackupSchedule.read(lookUp, root, home, demo));
     }
 
     /**

@@ -17,7 +17,8 @@ class BackedUpDataFilesTest {
         Path files = Files.createDirectory(home.resolve("files"));
         LauncherSettings settings = LauncherSettings.from(name -> name.equals("JITRACE_HOME") ? home.toString() : "");
         CompletableFuture<Void> jobs = CompletableFuture.runAsync(() -> writeAndDelete(files));
-        try (BackupFile backup = BackupFile.create(folder.resolve("backup.tar.gz"))) {
+        try (BackupFile backup = BackupFile.create(
+                folder.resolve("backup.tar.gz"), RecoveryKey.generate().publicHalf(), 0)) {
             while (!jobs.isDone()) {
                 new BackedUpDataFiles(settings, false).write(backup);
             }

@@ -1,17 +1,21 @@
 package com.jitrace.launcher.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.launcher.database.SqlDump;
 import com.jitrace.launcher.settings.LauncherSettings;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +24,7 @@ class BackupCommandsTest {
     @TempDir
     Path place;
 
+    private final RecoveryKey key = RecoveryKey.generate();
     private final List<String> said = new ArrayList<>();
 
     private LauncherSettings settings() {
@@ -35,9 +40,14 @@ class BackupCommandsTest {
         return said.get(0);
     }
 
-    private String restore(Path file) {
+    private String restore(Path file) throws IOException {
+        Path keyFile = Files.writeString(place.resolve("key.asc"), key.text());
+        return restore(file.toString(), "--without-newer", "--recovery-key", keyFile.toString());
+    }
+
+    private String restore(String... arguments) {
         said.clear();
-        assertThat(BackupCommands.restore(settings(), List.of(file.toString()), said::add))
+        assertThat(BackupCommands.restore(settings(), List.of(arguments), said::add))
                 .isEqualTo(1);
         assertThat(said).hasSize(1);
         return said.get(0);
@@ -46,7 +56,7 @@ class BackupCommandsTest {
     private Path written(String name, String content) throws IOException {
         Path file = place.resolve("a backup.tar.gz");
         Files.deleteIfExists(file);
-        try (BackupFile backup = BackupFile.create(file)) {
+        try (BackupFile backup = BackupFile.create(file, key.publicHalf(), 0)) {
             backup.put(name, content.getBytes(StandardCharsets.UTF_8));
             backup.finish();
         }
@@ -55,7 +65,7 @@ class BackupCommandsTest {
 
     @Test
     void aBackupNeedsAPlaceAndSomethingToBackUp() {
-        assertThat(backup()).startsWith("usage: backup");
+        assertThat(backup("one", "two")).startsWith("usage: backup");
         assertThat(backup("--all")).startsWith("usage: backup");
         assertThat(backup(place.resolve("backup.zip").toString())).contains("a backup's name ends with .tar.gz");
         assertThat(backup(place.toString())).contains("There is nothing to back up in " + place.resolve("home"));
@@ -66,7 +76,7 @@ class BackupCommandsTest {
     void onlyABackupThatThisVersionKnowsIsRestored() throws IOException {
         assertThat(restore(place.resolve("gone.tar.gz"))).contains("There is no backup");
         assertThat(restore(Files.writeString(place.resolve("text.tar.gz"), "no archive")))
-                .startsWith("The restore failed: ");
+                .endsWith("is no backup of JiTrace");
         assertThat(restore(written("other.txt", "x"))).endsWith("is no backup of JiTrace");
         assertThat(restore(written(BackupManifest.NAME, "jitrace-backup 2\n"))).contains("made by a newer version");
         assertThat(restore(written(BackupManifest.NAME, "jitrace-backup 1\nmoment x")))
@@ -89,11 +99,49 @@ class BackupCommandsTest {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
         Path second = place.resolve("second.tar.gz");
-        try (BackupFile unfinished = BackupFile.create(second)) {
+        try (BackupFile unfinished = BackupFile.create(second, key.publicHalf(), 0)) {
             unfinished.put("a", new byte[3]);
         }
         assertThat(place)
                 .isDirectoryNotContaining(one -> one.getFileName().toString().startsWith("second"));
+    }
+
+    @Test
+    void leavingOutTheNewerChainMustBeAskedFor() throws IOException {
+        String file = written(BackupManifest.NAME, "jitrace-backup 1").toString();
+        assertThat(restore(file, "--keep-keys")).contains("Add --newer", "or --without-newer");
+        assertThat(restore(file, "--without-newer", "--newer", "old")).startsWith("usage: restore");
+        assertThat(BackupCommands.markRestored(settings(), List.of("2026-01-01T00:00:00Z"), said::add))
+                .isEqualTo(1);
+        assertThat(said.getLast()).contains("or --without-newer");
+    }
+
+    @Test
+    void aBackupOpensOnlyWithItsKeyAndOnlyUnchanged() throws IOException {
+        Path file = written(BackupManifest.NAME, "jitrace-backup 2\n");
+        assertThatThrownBy(() -> new GZIPInputStream(new ByteArrayInputStream(Files.readAllBytes(file))))
+                .isInstanceOf(IOException.class);
+        Path other = Files.writeString(
+                place.resolve("other.asc"), RecoveryKey.generate().text());
+        assertThat(restore(file.toString(), "--without-newer", "--recovery-key", other.toString()))
+                .contains("is encrypted to the recovery key " + key.publicHalf().id());
+        assertThat(restore(file.toString(), "--without-newer", "--recovery-key", file.toString()))
+                .contains("is no recovery key");
+
+        byte[] bytes = Files.readAllBytes(file);
+        assertThat(restore(Files.write(file, Arrays.copyOf(bytes, bytes.length - 30))))
+                .contains("is damaged or was changed");
+        bytes[bytes.length - 30] ^= 1;
+        assertThat(restore(Files.write(file, bytes))).contains("is damaged or was changed");
+        assertThat(place.resolve("home")).doesNotExist();
+    }
+
+    @Test
+    void aBackupThatWouldFillTheDisksReserveLeavesNothing() throws IOException {
+        try (BackupFile backup = BackupFile.create(place.resolve("large.gpg"), key.publicHalf(), Long.MAX_VALUE)) {
+            assertThatThrownBy(() -> backup.put("a", new byte[1])).hasMessageContaining("make room");
+        }
+        assertThat(place).isEmptyDirectory();
     }
 
     @Test

@@ -34,6 +34,7 @@ class DatabaseBackupIT {
     private static final String CONTENT = "SELECT SHA2(content, 256) FROM " + DATABASE + ".media ORDER BY id";
     private static final String PLACEMENT = "SELECT server FROM jitracecontrol.placement";
 
+    private final RecoveryKey key = RecoveryKey.generate();
     private final List<String> said = new ArrayList<>();
 
     @TempDir
@@ -111,7 +112,7 @@ class DatabaseBackupIT {
     }
 
     private void write(CrossServerDatabaseSnapshot snapshot) throws IOException, SQLException {
-        try (BackupFile backup = BackupFile.create(folder.resolve("backup.tar.gz"))) {
+        try (BackupFile backup = BackupFile.create(folder.resolve("backup.tar.gz"), key.publicHalf(), 0)) {
             assertThat(snapshot.height()).isEqualTo(7);
             for (CrossServerDatabaseSnapshot.Part part : snapshot.parts()) {
                 new DatabaseDump(part, backup).write();
@@ -121,8 +122,8 @@ class DatabaseBackupIT {
     }
 
     private void restore(DatabaseRestore restore) throws IOException, SQLException {
-        try (TarArchiveInputStream in =
-                new TarArchiveInputStream(new GZIPInputStream(Files.newInputStream(folder.resolve("backup.tar.gz"))))) {
+        try (TarArchiveInputStream in = new TarArchiveInputStream(
+                new GZIPInputStream(new BackupDecryptor(List.of(key)).open(folder.resolve("backup.tar.gz"))))) {
             for (TarArchiveEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
                 restore.run(entry.getName(), new String(in.readAllBytes(), StandardCharsets.UTF_8));
             }

@@ -276,7 +276,7 @@ class CommandLineTest {
     void aRestoreNamesItsOptions() {
         assertThat(run("restore", "a.tar.gz", "--newer")).isEqualTo(CommandLine.FAILED);
         assertThat(said()).startsWith("usage: restore").contains("--keep-keys");
-        assertThat(run("mark-restored", "yesterday", "--keep-keys")).isEqualTo(CommandLine.FAILED);
+        assertThat(run("mark-restored", "yesterday", "--without-newer")).isEqualTo(CommandLine.FAILED);
         assertThat(said()).contains("like 2026-03-01T02:00:00Z");
     }
 

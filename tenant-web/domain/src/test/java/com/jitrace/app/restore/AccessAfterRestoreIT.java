@@ -40,11 +40,10 @@ import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestPeople;
 import com.jitrace.app.testing.TestReceiver;
 import com.jitrace.app.text.MinuteFormat;
-import com.jitrace.launcher.backup.CurrentSignInRightsFile;
+import com.jitrace.launcher.backup.AccessFile;
 import com.jitrace.launcher.database.InstalledDatabaseState;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -244,16 +243,10 @@ class AccessAfterRestoreIT extends RestoreFixture {
 
     private List<String> restoreWithAccessFile(List<String> dump, Path folder) throws IOException, SQLException {
         List<String> warnings = new ArrayList<>();
-        try (Connection control = APPLICATION.connectAsAdministrator()) {
-            CurrentSignInRightsFile file = CurrentSignInRightsFile.in(folder, control);
-            file.write(control, backup.plusSeconds(9));
-            run(dump);
-            assertThat(file.apply(control, backup.plusSeconds(10), warnings::add))
-                    .as("older than the backup")
-                    .isEmpty();
-            assertThat(file.apply(control, backup, warnings::add)).isPresent();
-        }
-        restore(true, Optional.empty());
+        AccessFile file = writeAccessFile(folder);
+        run(dump);
+        restore(marker(true, Optional.empty(), Optional.empty()), Optional.of(file), warnings::add);
+        warnings.removeIf(line -> !line.startsWith("WARNING"));
         return warnings;
     }
 

@@ -8,10 +8,17 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.launcher.backup.AccessFile;
+import com.jitrace.launcher.backup.AccessFileLine;
+import com.jitrace.launcher.backup.AccessFileWriter;
+import com.jitrace.launcher.backup.BackupDecryptor;
+import com.jitrace.launcher.backup.RecoveryKey;
 import com.jitrace.launcher.backup.RestoreMarker;
 import com.jitrace.launcher.database.JdbcStatements;
 import com.jitrace.launcher.database.SqlDump;
+import com.jitrace.launcher.placement.DatabaseServerList;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -19,6 +26,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -40,14 +48,51 @@ abstract class RestoreFixture {
     }
 
     void restore(boolean keepKeys, Optional<List<String>> entries, OrganisationId... further) throws SQLException {
+        restore(marker(keepKeys, entries, Optional.empty()), Optional.empty(), line -> {}, further);
+    }
+
+    RestoreMarker marker(
+            boolean keepKeys, Optional<List<String>> entries, Optional<RestoreMarker.AdoptedBlocks> adopted) {
         APPLICATION.clock().move(Duration.ofSeconds(2));
-        try (Connection control = APPLICATION.connectAsAdministrator()) {
-            new RestoreMarker(backup, APPLICATION.clock().instant(), keepKeys, entries, Optional.empty())
-                    .store(control);
+        return new RestoreMarker(backup, APPLICATION.clock().instant(), keepKeys, entries, adopted);
+    }
+
+    void restore(RestoreMarker marker, Optional<AccessFile> access, Consumer<String> say, OrganisationId... further)
+            throws SQLException {
+        try (DatabaseServerList servers = APPLICATION.firstServerAsAdministrator()) {
+            marker.store(servers.connection(1));
+            if (access.isPresent()) {
+                access.get().apply(servers, marker, say);
+            }
         }
         APPLICATION
                 .the(RestoreFinisher.class)
                 .finish(Stream.concat(Stream.of(brand.id()), Stream.of(further)).toList());
+    }
+
+    /** Returns it with the accounts and the test's own brand, because the other tests' organisations are not restored. */
+    AccessFile writeAccessFile(Path folder) throws IOException, SQLException {
+        RecoveryKey key = RecoveryKey.generate();
+        try (DatabaseServerList servers = APPLICATION.firstServerAsAdministrator()) {
+            Path file = new AccessFileWriter(Duration.ofDays(8))
+                    .write(
+                            folder,
+                            key.publicHalf(),
+                            servers,
+                            APPLICATION.clock().instant());
+            AccessFile whole = AccessFile.read(file, new BackupDecryptor(List.of(key)));
+            List<AccessFileLine> lines = new ArrayList<>();
+            boolean wanted = true;
+            for (AccessFileLine line : whole.lines()) {
+                wanted = line.kind().equals("ORGANISATION")
+                        ? line.values().contains(brand.id().value())
+                        : wanted;
+                if (wanted) {
+                    lines.add(line);
+                }
+            }
+            return new AccessFile(file, whole.moment(), whole.stopsKnownUntil(), lines);
+        }
     }
 
     /** The statements that put these tables back as they are now. */

@@ -159,7 +159,7 @@ class Provided {
     @Produces
     @Singleton
     static BackupState backupState() {
-        return new BackupState(FOLDER);
+        return new BackupState(FOLDER, false);
     }
 
     @Produces

@@ -17,6 +17,7 @@ import com.jitrace.app.organisation.upkeep.DueOrganisationWorker;
 import com.jitrace.app.sync.outbox.OutboxSender;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.launcher.database.DatabaseAdminAccess;
+import com.jitrace.launcher.placement.DatabaseServerList;
 import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
@@ -126,6 +127,10 @@ public final class TestApplication {
     /** A connection to the first database server, as the commands of the launcher have it. */
     public Connection connectAsAdministrator() throws SQLException {
         return DatabaseAdminAccess.to(database.first()).connect();
+    }
+
+    public DatabaseServerList firstServerAsAdministrator() {
+        return new DatabaseServerList(DatabaseAdminAccess.to(database.first()), List.of());
     }
 
     /** Adds database server 2 until the result is closed. */

@@ -140,7 +140,7 @@ public class InfrastructureProducers {
     @Produces
     @Singleton
     BackupState backupState() {
-        return new BackupState(settings.home());
+        return new BackupState(settings.home(), !settings.demo());
     }
 
     @Produces

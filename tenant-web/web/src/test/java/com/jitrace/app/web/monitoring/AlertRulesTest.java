@@ -60,7 +60,7 @@ class AlertRulesTest {
                                 APPLICATION.the(OutboxSender.class)),
                         new OperatingGauges(
                                 new HealthResponses(MonitoringServerTest.beans(List.of())),
-                                new BackupState(home),
+                                new BackupState(home, true),
                                 APPLICATION.the(MailWorker.class),
                                 APPLICATION.clock()))
                 .forEach(some -> some.register(registry));

@@ -9,22 +9,26 @@ import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tells operators on the home page when backups or mail fail. */
+/** Tells operators on the home page when backups need them, or mail fails. */
 @Dependent
 class OperatingFaultTodoSource implements TodoSource {
     /** Shorter delays are usual, as with greylisting. */
     private static final Duration MAIL_LATE_AFTER = Duration.ofMinutes(15);
 
     private final BackupState backups;
+    private final Clock clock;
     private final MailWorker mailWorker;
     private final ConsolePageContext consolePageContext;
 
     @Inject
-    OperatingFaultTodoSource(BackupState backups, MailWorker mailWorker, ConsolePageContext consolePageContext) {
+    OperatingFaultTodoSource(
+            BackupState backups, MailWorker mailWorker, ConsolePageContext consolePageContext, Clock clock) {
+        this.clock = clock;
         this.backups = backups;
         this.mailWorker = mailWorker;
         this.consolePageContext = consolePageContext;
@@ -36,9 +40,11 @@ class OperatingFaultTodoSource implements TodoSource {
             return List.of();
         }
         List<Todo> all = new ArrayList<>();
-        backups.fault()
-                .ifPresent(why -> all.add(new Todo(
-                        consolePageContext.say("operating.backup-failed", why), "/console/network.xhtml", true)));
+        backups.tasks(clock.instant())
+                .forEach(task -> all.add(new Todo(
+                        consolePageContext.say(task.textKey(), task.detail()),
+                        "/manual/docs/operate/backup.md#" + task.section(),
+                        task.urgent())));
         MailWorker.Backlog backlog = mailWorker.backlog();
         if (!backlog.fault().isEmpty() && backlog.oldest().compareTo(MAIL_LATE_AFTER) > 0) {
             all.add(new Todo(
