@@ -52,7 +52,7 @@ public class CatalogueRestorer {
         databases.inTransaction(brand, () -> {
             productRepository
                     .find(id)
-                    .or(() -> keyring.derived(brand).gtinOf(id).map(gtin -> withoutData(id, gtin)))
+                    .or(() -> keyring.derived(brand).gtinOf(id).map(gtin -> withoutData(brand, id, gtin)))
                     .filter(product -> !product.sheetHash()
                             .equals(readModelQueries.product(id).orElseThrow().sheetHash()))
                     .ifPresent(product -> recordAgain(brand, party, product));
@@ -65,11 +65,11 @@ public class CatalogueRestorer {
         return databases.readOnly(brand, () -> productRepository.find(id).map(Product::gtin));
     }
 
-    private Product withoutData(String id, String gtin) {
+    private Product withoutData(OrganisationId brand, String id, String gtin) {
         Product product = new Product(id, gtin, clock.millis());
-        product.describe(ProductData.of("GTIN " + gtin, "", Map.of()), clock.millis());
+        product.describe(ProductData.of("GTIN " + gtin, "", Map.of()), keyring.derived(brand), clock.millis());
         productRepository.insert(product);
-        chainReferencedDocumentRepository.storeDocument(product.sheet().json());
+        chainReferencedDocumentRepository.storeDocument(product.publicSheet());
         return product;
     }
 

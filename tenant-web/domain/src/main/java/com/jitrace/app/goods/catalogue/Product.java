@@ -1,8 +1,10 @@
 package com.jitrace.app.goods.catalogue;
 
+import com.jitrace.app.organisation.key.DerivedKeys;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.ChineseMeasureWord;
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.merkle.Hash;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -15,6 +17,7 @@ import java.util.Optional;
 @Table(name = "product")
 public class Product {
     public static final int SKU_CHARACTERS_MAX = 100;
+    private static final String SALT = "salt";
 
     @Id
     private String id;
@@ -50,12 +53,13 @@ public class Product {
     }
 
     /** A withdrawn product is back with it. */
-    void describe(ProductData newSheet, long now) {
+    void describe(ProductData newSheet, DerivedKeys keys, long now) {
+        CanonicalJson published = keys.salted(newSheet.published().json());
         describedAt = now;
         withdrawn = false;
         name = newSheet.name();
-        sheet = newSheet.json().toString();
-        sheetHash = newSheet.hash();
+        sheet = newSheet.json().with(SALT, published.text(SALT)).toString();
+        sheetHash = Hash.over(published.canonical()).hex();
     }
 
     void withdraw() {
@@ -112,13 +116,27 @@ public class Product {
     }
 
     public ProductData sheet() {
-        return ProductData.parse(CanonicalJson.parse(sheet.getBytes(StandardCharsets.UTF_8)));
+        return ProductData.parse(stored());
+    }
+
+    private CanonicalJson stored() {
+        return CanonicalJson.parse(sheet.getBytes(StandardCharsets.UTF_8));
     }
 
     /** The canonical JSON of the public sheet: the bytes whose hash is on the chain. */
     public String sheetText() {
-        ProductData data = sheet();
-        return data.privateValues().isEmpty() ? sheet : data.published().json().toString();
+        return publicSheet().toString();
+    }
+
+    /** A sheet of an earlier release has no salt. */
+    CanonicalJson publicSheet() {
+        CanonicalJson stored = stored();
+        ProductData data = ProductData.parse(stored);
+        if (data.privateValues().isEmpty()) {
+            return stored;
+        }
+        CanonicalJson published = data.published().json();
+        return stored.optionalText(SALT).map(salt -> published.with(SALT, salt)).orElse(published);
     }
 
     /** SHA-256 of that JSON as on the chain, 64 hex digits. */

@@ -5,7 +5,6 @@ import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
-import com.jitrace.chain.merkle.Hash;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The data of a product; the hash of the canonical JSON of their {@linkplain #published public part} is on the chain (docs/spec/documents.md).
+ * The data of a product; the salted hash of their {@linkplain #published public part} is on the chain (docs/spec/documents.md).
  *
  * @param name up to 200 characters
  * @param description up to 2,000 characters, may be ""
@@ -305,11 +304,6 @@ public record ProductData(
         return json.fields().get(field) instanceof Json.Array array
                 ? array.values().stream().map(form).toList()
                 : List.of();
-    }
-
-    /** Of the public sheet. */
-    String hash() {
-        return Hash.over(published().json().canonical()).hex();
     }
 
     /** These data with other pictures. */

@@ -106,10 +106,10 @@ class ProductVersionWriter {
     }
 
     private void describe(Product product, ProductData sheet) {
-        product.describe(sheet, clock.millis());
-        chainReferencedDocumentRepository.storeDocument(sheet.json());
+        product.describe(sheet, keyring.derived(databases.workingFor()), clock.millis());
+        chainReferencedDocumentRepository.storeDocument(product.publicSheet());
         if (!sheet.privateValues().isEmpty()) {
-            chainReferencedDocumentRepository.storeDocument(sheet.published().json());
+            chainReferencedDocumentRepository.storeDocument(sheet.json());
         }
     }
 

@@ -1,5 +1,7 @@
 package com.jitrace.app.organisation.key;
 
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.merkle.Hash;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -14,6 +16,7 @@ import org.bouncycastle.crypto.params.KeyParameter;
 /** What follows from an organisation's key, so that an older backup and the chain together give all its codes (docs/spec/codes.md). */
 public final class DerivedKeys {
     private static final int KEY_BYTES = 32;
+    private static final int SALT_BYTES = 16;
     private static final String BEFORE_GTIN = "01";
 
     private final byte[] organisationKey;
@@ -29,6 +32,12 @@ public final class DerivedKeys {
     /** Tells consumers' networks apart without naming them. */
     public int networkHash(String network) {
         return ByteBuffer.wrap(derive(network, "network-hash")).getInt();
+    }
+
+    /** The document with the salt that keeps its hash from being guessed (docs/spec/documents.md). Equal documents get equal salts. */
+    public CanonicalJson salted(CanonicalJson document) {
+        byte[] salt = derive(Hash.over(document.canonical()).hex(), "document-salt");
+        return document.with("salt", HexFormat.of().formatHex(salt, 0, SALT_BYTES));
     }
 
     /** @param gtin 14 digits */

@@ -3,6 +3,8 @@ package com.jitrace.app.supply.recall;
 import com.jitrace.app.goods.translation.BrandTextTranslationRepository;
 import com.jitrace.app.organisation.approval.ApprovalRequestContent;
 import com.jitrace.app.organisation.approval.ApprovalService;
+import com.jitrace.app.organisation.key.Keyring;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.document.ChainReferencedDocumentRepository;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.RecallScope;
@@ -19,6 +21,8 @@ class RecallRequestWriter {
     private final RecalledGoodsNames recalledGoodsNames;
     private final RecalledProductNames recalledProductNames;
     private final BrandTextTranslationRepository brandTextTranslationRepository;
+    private final Keyring keyring;
+    private final Databases databases;
 
     @Inject
     RecallRequestWriter(
@@ -26,7 +30,11 @@ class RecallRequestWriter {
             ChainReferencedDocumentRepository chainReferencedDocumentRepository,
             RecalledGoodsNames recalledGoodsNames,
             RecalledProductNames recalledProductNames,
-            BrandTextTranslationRepository brandTextTranslationRepository) {
+            BrandTextTranslationRepository brandTextTranslationRepository,
+            Keyring keyring,
+            Databases databases) {
+        this.databases = databases;
+        this.keyring = keyring;
         this.recalledProductNames = recalledProductNames;
         this.approvalService = approvalService;
         this.chainReferencedDocumentRepository = chainReferencedDocumentRepository;
@@ -39,7 +47,10 @@ class RecallRequestWriter {
         RecallNotice notice =
                 typed.completedFrom(brandTextTranslationRepository.read(List.of(typed.reason(), typed.remedy())));
         return CanonicalJson.EMPTY
-                .with(RecallService.NOTICE, chainReferencedDocumentRepository.storeDocument(notice.json()))
+                .with(
+                        RecallService.NOTICE,
+                        chainReferencedDocumentRepository.storeDocument(
+                                keyring.derived(databases.workingFor()).salted(notice.json())))
                 .with("reason", notice.inEveryLanguage(RecallNotice::reason))
                 .with("remedy", notice.inEveryLanguage(RecallNotice::remedy));
     }

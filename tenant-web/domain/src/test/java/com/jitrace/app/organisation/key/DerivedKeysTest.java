@@ -2,6 +2,7 @@ package com.jitrace.app.organisation.key;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.chain.entry.CanonicalJson;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
@@ -15,6 +16,9 @@ class DerivedKeysTest {
         assertThat(HexFormat.of().formatHex(keys.batchKey("7F3KQ")))
                 .isEqualTo("1a8d6e026084680a1b7ab086313d46d95dc968da7c65736d20b8d508add195f7");
         assertThat(keys.productId("09506000134352")).isEqualTo(product);
+        assertThat(keys.salted(CanonicalJson.EMPTY.with("reason", "Glass").with("remedy", "Return it"))
+                        .text("salt"))
+                .isEqualTo("9b09fd1520144a31d4969d4a9ec1908a");
         assertThat(keys.gtinOf(product)).contains("09506000134352");
         assertThat(keys.gtinOf("a".repeat(32))).isEmpty();
     }
