@@ -11,8 +11,8 @@ import java.util.Set;
  * What a pack knows about an item. Items with the same product, lot and history are asked about once.
  *
  * @param lot for a release, the lot that it names
- * @param steps the newest {@link #STEPS_MAX} final ones, oldest first, without those that were corrected. For a rule, the earlier
- *     steps of the same file or document follow them.
+ * @param steps all final ones, oldest first, without those that were corrected. For a rule, the earlier steps of the same file or
+ *     document follow them. For the sections of a page, there are only the newest {@link #STEPS_MAX}.
  * @param passport the public values of its passport, by the ids of the fields; empty without one
  * @param settings the brand's
  * @param today at the place of the step, or else at the item's last place
@@ -33,6 +33,12 @@ public record ItemContext(
         flags = Set.copyOf(flags);
         steps = List.copyOf(steps);
         passport = Map.copyOf(passport);
+    }
+
+    /** The same with the newest {@link #STEPS_MAX} steps, which fit on a page. */
+    public ItemContext withNewestSteps() {
+        List<ProcessStep> newest = steps.subList(Math.max(0, steps.size() - STEPS_MAX), steps.size());
+        return new ItemContext(product, lot, status, flags, newest, passport, settings, now, today);
     }
 
     /** @param gtin 14 digits */

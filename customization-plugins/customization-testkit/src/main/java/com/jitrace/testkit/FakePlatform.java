@@ -237,7 +237,7 @@ public final class FakePlatform {
 
     /** The consumer's page as lines: "# Title", "Label: value", "cell | cell". */
     public List<String> sections() {
-        return reader.sections(calls.sections(() -> pack.consumerSections(item())));
+        return reader.sections(calls.sections(() -> pack.consumerSections(item().withNewestSteps())));
     }
 
     /** In the form of {@link #sections}. */
@@ -288,8 +288,7 @@ public final class FakePlatform {
     }
 
     private ItemContext context(List<ProcessStep> history) {
-        List<ProcessStep> newest = history.subList(Math.max(0, history.size() - ItemContext.STEPS_MAX), history.size());
-        return new ItemContext(product, lot, status, flags, newest, passport.byId(), settings, now, today());
+        return new ItemContext(product, lot, status, flags, history, passport.byId(), settings, now, today());
     }
 
     private ItemContext productAlone() {

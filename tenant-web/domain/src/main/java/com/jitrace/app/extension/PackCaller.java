@@ -130,7 +130,8 @@ public class PackCaller {
         return call(
                         item,
                         "consumerSections",
-                        code -> new PackAnswerWording(item, languages).sections(code.consumerSections(item.context())))
+                        code -> new PackAnswerWording(item, languages)
+                                .sections(code.consumerSections(item.context().withNewestSteps())))
                 .orElse(List.of());
     }
 

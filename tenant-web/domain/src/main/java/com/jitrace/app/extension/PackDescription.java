@@ -6,7 +6,6 @@ import com.jitrace.spi.Act;
 import com.jitrace.spi.BusinessStep;
 import com.jitrace.spi.Example;
 import com.jitrace.spi.IndustryPack;
-import com.jitrace.spi.ItemContext;
 import com.jitrace.spi.MessageBundle;
 import com.jitrace.spi.PackTexts;
 import com.jitrace.spi.Phrase;
@@ -160,11 +159,6 @@ public record PackDescription(
     /** Whether it is a brand's {@link BrandOwnRulePack}. */
     public boolean isOwn() {
         return id.equals(BrandOwnRulePack.PACK);
-    }
-
-    /** How many of an item's newest steps it sees. Own rules run no foreign code, and must find a failed test of any age. */
-    public int stepsMax() {
-        return isOwn() ? Integer.MAX_VALUE : ItemContext.STEPS_MAX;
     }
 
     /** Of products, lots and steps. */

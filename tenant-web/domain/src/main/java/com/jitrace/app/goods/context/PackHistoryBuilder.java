@@ -53,7 +53,6 @@ final class PackHistoryBuilder {
 
     List<ProcessStep> of(PackDescription pack, List<ItemJourneyStep> journey) {
         return journey.stream()
-                .skip(Math.max(0, journey.size() - pack.stepsMax()))
                 .map(event -> made.computeIfAbsent(List.of(pack.id(), event.id()), key -> step(pack, event)))
                 .toList();
     }

@@ -76,7 +76,7 @@ record PlannedStepPackContexts(MovementDetailsInput input, String author, String
                                 lot.values())),
                 PackItemContextFactory.status(state.status()),
                 known.flags(),
-                steps.subList(Math.max(0, steps.size() - item.pack().stepsMax()), steps.size()),
+                steps,
                 known.passport(),
                 known.settings(),
                 known.now(),

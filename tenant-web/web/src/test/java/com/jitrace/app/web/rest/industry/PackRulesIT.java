@@ -15,6 +15,7 @@ import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.Reply;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestPartner;
+import com.jitrace.spi.ItemContext;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.stream.Stream;
@@ -259,6 +260,19 @@ class PackRulesIT {
                 .containsExactly(bikes.ref() + "/0 bike.failed");
         assertThat(bikes.verdict(0).getString("assessment")).isEqualTo("WARNING");
         ADMIN.record("sales", bikes.items(1, 1).in("DE-HH"));
+    }
+
+    @Test
+    void aStopStaysBehindManyLaterSteps() {
+        release();
+        Body bike = bikes.items(0, 0);
+        ADMIN.record("steps", inspection(bike, "no"));
+        for (int repair = 0; repair < ItemContext.STEPS_MAX; repair++) {
+            ADMIN.post("steps", bike.and("step", "bike.repair")).expect(202);
+        }
+        TestApplication.running().settleAndPublish();
+
+        assertThat(ADMIN.post("sales", bike.in("DE-HH")).faults()).containsExactly("bike.failed");
     }
 
     @Test
