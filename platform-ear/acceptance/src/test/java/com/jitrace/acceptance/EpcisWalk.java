@@ -29,7 +29,9 @@ public record EpcisWalk(FreshBrand site) {
                 {"type": "ObjectEvent", "eventTime": "2020-01-01T00:00:00Z", "eventTimeZoneOffset": "+01:00",
                  "action": "OBSERVE", "bizStep": "inspecting", "epcList": ["%s"]}""".formatted(epc)).getString("eventID");
         assertThat(brand.get("/epcis/events/" + escaped(id) + "/proofs").toString())
-                .contains(epc);
+                .as("the proof for a key that may not read codes")
+                .contains("salt")
+                .doesNotContain(epc);
         assertThat(brand.get("/epcis/epcs/" + escaped(epc) + "/events").toString())
                 .contains("commissioning", "inspecting");
     }

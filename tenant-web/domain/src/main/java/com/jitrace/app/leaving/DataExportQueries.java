@@ -52,6 +52,12 @@ class DataExportQueries {
                 > 0;
     }
 
+    boolean isApproved(String outcome) {
+        return Sql.of("SELECT COUNT(*) FROM approval_request WHERE outcome = ?", outcome)
+                        .number(session)
+                > 0;
+    }
+
     Optional<String> newestJob() {
         return Sql.of("SELECT id FROM job WHERE kind = ? ORDER BY created_at DESC LIMIT 1", DataExportService.KIND)
                 .texts(session)

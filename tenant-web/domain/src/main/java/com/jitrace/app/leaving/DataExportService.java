@@ -105,11 +105,20 @@ public class DataExportService implements ApprovalHandler {
                 .flatMap(jobService::find);
     }
 
+    /** Whether the signed-in administrator may download this export. One with codes is for the two who requested and approved it. */
+    public boolean mayFetch(Job export) {
+        String outcome = "job:" + export.id();
+        return approvalService.hasTakenPart(outcome)
+                || !databases.inTransaction(
+                        teamService.leader().organisation(), () -> dataExportQueries.isApproved(outcome));
+    }
+
     /** The file of the newest export, while it is kept. Each download is logged. */
     public Optional<JobService.Readable> fetch() {
         SignedInUser admin = teamService.leader();
         RequestOrigin.requireRecentFactor();
-        Optional<JobService.Readable> file = newest().flatMap(job -> jobService.secret(KIND, job.id()));
+        Optional<JobService.Readable> file =
+                newest().filter(this::mayFetch).flatMap(job -> jobService.secret(KIND, job.id()));
         file.ifPresent(
                 one -> log.record(admin, SecurityEvent.Kind.EXPORT, one.result().name()));
         return file;

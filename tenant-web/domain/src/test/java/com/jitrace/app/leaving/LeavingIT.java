@@ -109,6 +109,10 @@ class LeavingIT {
                                 .text("leaf")))
                 .anyMatch(leaf -> leaf.contains("\"issue\"") && leaf.contains(ref));
         assertThat(String.join("", files.values())).doesNotContain("wrapped", "argon2", "token_hash");
+        accountService.open(brand.id(), "third@moving", "Third", PASSWORD, Set.of(Role.BRAND_ADMIN));
+        assertThat(APPLICATION.as(accountService.byLogin("third@moving").orElseThrow(), dataExportService::fetch))
+                .as("an administrator who neither requested nor approved it")
+                .isEmpty();
         assertThatThrownBy(() -> brand.as(Role.BRAND_USER, dataExportService::fetch))
                 .isInstanceOf(AccessDeniedException.class);
         JobService jobService = APPLICATION.the(JobService.class);
@@ -123,7 +127,7 @@ class LeavingIT {
     void eachTableIsExportedOrLeftOutOnPurpose() {
         List<String> tables =
                 databases.of(TestOrganisation.brand(APPLICATION, "Tabled").id(), Sql.of("SHOW TABLES")::texts);
-        String secrets = "organisation_key|party_key|serial_key|code_link|webhook.*|idempotency|owner_.*";
+        String secrets = "organisation_key|party_key|serial_key|code_link|webhook.*|idempotency|owner_.*|code_reader";
         String asFiles = "picture|media_part|serial_block";
         String derived = "epcis_(counter|term|entry|capture|fault|hold|movement|pending|step|submission|subscription)|"
                 + "rm_.*|code_tree|serial_(index|tree)|picture_small|receiving_gate_count|security_head|supply_link|media_space";

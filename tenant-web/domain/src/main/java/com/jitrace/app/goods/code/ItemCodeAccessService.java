@@ -53,7 +53,7 @@ public class ItemCodeAccessService {
         SINGLE_ITEM,
         /** The item of a hidden code that the brand's staff have read; only its number is shown. */
         HIDDEN_CODE_SEARCH,
-        /** The reader's own records as EPCIS events. */
+        /** The reader's own records, to store them as EPCIS events. Each delivery of these is checked and logged again. */
         EVENTS,
         /** A batch that a supplier has drawn, or that was issued for its sheet. */
         DRAWN_LIST,
@@ -201,6 +201,16 @@ public class ItemCodeAccessService {
         });
     }
 
+    /** Whether a partner may at present read the codes of another's batch in its events. Call it outside transactions. */
+    public boolean allowsPartnerEvents(OrganisationId partner, String ref) {
+        return findBatch(ref)
+                .flatMap(batch -> organisationDirectory
+                        .findParty(partner, batch.brand(), PartyScope.NOT_DECLINED)
+                        .filter(party -> unitOfWork.readDatabaseOf(
+                                batch.brand(), () -> allows(party.id(), CodePurpose.EVENTS, batch))))
+                .isPresent();
+    }
+
     /** One of the brand's own items, for {@link CodePurpose#SINGLE_ITEM}. */
     public Optional<IssuedItem> item(OrganisationId brand, String ref, int index) {
         return open(brand, CodePurpose.SINGLE_ITEM, ref, 1)
@@ -219,7 +229,7 @@ public class ItemCodeAccessService {
         BatchCache.Batch batch = batchCache
                 .of(brand, ref)
                 .orElseThrow(() -> new IllegalArgumentException(brand + " has not issued the batch " + ref));
-        if (purpose.isLogged()) {
+        if (purpose.isLogged() && purpose != CodePurpose.EVENTS) {
             countRead("", purpose, ref, count)
                     .filter(total -> total >= BULK_CODES_MIN)
                     .ifPresent(total ->

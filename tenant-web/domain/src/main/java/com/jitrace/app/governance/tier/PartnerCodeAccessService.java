@@ -49,7 +49,7 @@ public class PartnerCodeAccessService implements ApprovalHandler {
                         .id()));
     }
 
-    /** Events that the partner has already keep their codes. False when the brand has no such partner. */
+    /** False when the brand has no such partner. */
     @Allowed(Role.BRAND_ADMIN)
     public boolean stop(String party) {
         return unitOfWork.inTransaction(() -> set(unitOfWork.user(), party, false));

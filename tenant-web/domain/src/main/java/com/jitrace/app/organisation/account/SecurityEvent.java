@@ -47,6 +47,7 @@ public class SecurityEvent {
         KEY_REVOKED,
         EXPORT,
         CODES_READ,
+        CODES_DELIVERED,
         RESTORED,
         RESTORE_CONFIRMED,
         RESTORE_ENDED,

@@ -91,6 +91,11 @@ public class SecurityLog {
         append(new SecurityEvent(kind, INSTALLATION, partner, subject, ""));
     }
 
+    /** The same for what was done with an API key, also without a request. */
+    public void recordOfKey(String accountId, String keyName, SecurityEvent.Kind kind, String subject) {
+        append(entry(kind, accountId, keyName, subject));
+    }
+
     /** The same for what a user of the brand, or of one of its partners, did in the brand's database. */
     public void recordAtBrand(OrganisationId brand, SignedInUser who, SecurityEvent.Kind kind, String subject) {
         if (who.organisation().equals(brand)) {

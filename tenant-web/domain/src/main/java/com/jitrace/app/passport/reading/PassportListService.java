@@ -16,6 +16,7 @@ import com.jitrace.app.passport.version.PassportDraft;
 import com.jitrace.app.passport.version.PassportDraftRepository;
 import com.jitrace.app.passport.version.PassportVersion;
 import com.jitrace.app.passport.version.PassportVersionRepository;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Collection;
@@ -77,8 +78,15 @@ public class PassportListService {
         return unitOfWork.inTransaction(() -> passportListQueries.page(query));
     }
 
-    /** The identifier of a row that {@link #page} gave. */
-    public ProductIdentifier identifier(PassportRow row) {
+    /** The code of one of the brand's items, named like 7F3KQ/12, with which to {@link #find} and write its passport. Never show it. */
+    public Optional<String> codeOf(String item) {
+        return ItemNumberRange.read(item)
+                .filter(ItemNumberRange::isOne)
+                .flatMap(one -> passportSubjectFinder.code(
+                        unitOfWork.user().organisation(), PassportSubject.itemKey(one.ref(), one.first())));
+    }
+
+    private ProductIdentifier identifier(PassportRow row) {
         return row.granularity() == PassportGranularity.ITEM
                 ? new ProductIdentifier(
                         row.gtin(),

@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
 @ApplicationScoped
 public class PartSourceReader {
     private static final int BATCHES_CACHED_MAX = 10_000;
-    private static final Set<Role> HANDLING_PARTS = Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK);
+    private static final Set<Role> READERS = Set.of(Role.AUDITOR, Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK);
 
     /** By batch, the first maker of bought goods. A batch has it before any of its records, and for good. */
     private final Cache<String, Optional<OrganisationId>> makers =
@@ -59,22 +59,20 @@ public class PartSourceReader {
         this.partRepository = partRepository;
     }
 
-    /** Those of these items, at most some hundred, that are parts supplied to the signed-in manufacturer. Auditors get short labels. */
+    /** Those of these items, at most some hundred, that are parts supplied to the signed-in manufacturer. Their labels are short, because anybody who may trace can count through the item numbers. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
     public List<PartSource> read(String ref, ItemStateRun.Span items) {
         SignedInUser who = unitOfWork.user();
-        boolean handlesParts = HANDLING_PARTS.stream().anyMatch(who::has);
-        return handlesParts || who.has(Role.AUDITOR) ? read(who.organisation(), ref, items, handlesParts) : List.of();
+        return READERS.stream().anyMatch(who::has) ? read(who.organisation(), ref, items) : List.of();
     }
 
     /** The source of a manufacturer's part, with its short label. The caller decides what of it the reader may know. */
     public Optional<PartSource> find(IssuedItem part) {
-        return read(part.brand(), part.ref(), new ItemStateRun.Span(part.index(), part.index()), false).stream()
+        return read(part.brand(), part.ref(), new ItemStateRun.Span(part.index(), part.index())).stream()
                 .findFirst();
     }
 
-    private List<PartSource> read(
-            OrganisationId manufacturer, String ref, ItemStateRun.Span items, boolean wholeLabels) {
+    private List<PartSource> read(OrganisationId manufacturer, String ref, ItemStateRun.Span items) {
         if (itemCodeAccessService
                 .findBatch(ref)
                 .filter(batch -> batch.brand().equals(manufacturer))
@@ -87,11 +85,11 @@ public class PartSourceReader {
                         .filter(record -> !partRepository.isRefused(record))
                         .toList());
         return records.stream()
-                .flatMap(record -> sources(manufacturer, record, items, wholeLabels).stream())
+                .flatMap(record -> sources(manufacturer, record, items, false).stream())
                 .toList();
     }
 
-    /** For one item of a record that the signed-in manufacturer has read. */
+    /** With its whole label, for an item that the signed-in manufacturer has scanned. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
     public Optional<PartSource> of(StoredPartRecord record, int index) {
         return sources(unitOfWork.user().organisation(), record, new ItemStateRun.Span(index, index), true).stream()

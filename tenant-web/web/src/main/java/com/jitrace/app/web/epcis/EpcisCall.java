@@ -142,7 +142,7 @@ record EpcisCall(HttpServletRequest request, HttpServletResponse response, long 
                         "Accept application/json, application/ld+json or application/xml."));
     }
 
-    void results(String query, EpcisPagedQueryResult page) throws IOException {
+    void results(String query, EpcisPagedQueryResult<EpcisDocumentWriter.Dated> page) throws IOException {
         String type = accepted();
         boolean links = header(EPC_FORMAT).equals(LINKS);
         response.setHeader(EPC_FORMAT, links ? LINKS : "Never_Translates");

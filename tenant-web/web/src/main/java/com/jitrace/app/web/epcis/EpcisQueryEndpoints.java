@@ -121,7 +121,7 @@ public class EpcisQueryEndpoints {
         if (found.isEmpty()) {
             throw EpcisException.notFound("event");
         }
-        call.results(SIMPLE, new EpcisPagedQueryResult(found, Optional.empty()));
+        call.results(SIMPLE, new EpcisPagedQueryResult<>(found, Optional.empty()));
     }
 
     private void values(EpcisCall call, EpcisIndexedField field) throws IOException {

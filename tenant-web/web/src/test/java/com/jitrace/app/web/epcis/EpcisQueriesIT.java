@@ -49,6 +49,7 @@ class EpcisQueriesIT {
 
     @BeforeAll
     static void captureOldEvents() {
+        BRAND.allowCodesInEpcis();
         MAKER.captured(
                 at("urn:epc:id:sgln:0614141.00777.5", step("loading", "urn:epc:id:sgtin:0614141.107346.1"))
                         .add("eventTime", "2001-03-01T00:00:00Z")
@@ -98,6 +99,7 @@ class EpcisQueriesIT {
                 "EQ_colour=red",
                 "GE_eventTime=today",
                 "EQ_action=GO",
+                "eventType=ObjectEvnt",
                 "perPage=0",
                 "nextPageToken=x",
                 "GT_quantity=x"
@@ -168,7 +170,11 @@ class EpcisQueriesIT {
                             syntax, false, APPLICATION.clock().millis())
                     .document(APPLICATION
                             .the(NewEpcisEventFinder.class)
-                            .after(BRAND.organisation.id(), 0, Map.of())
+                            .after(
+                                    BRAND.organisation.id(),
+                                    ADMIN.list("people/keys").getFirst().getString("id"),
+                                    0,
+                                    Map.of())
                             .events());
             assertThat(MAKER.captured(export).getInt("repeated")).isEqualTo(all.size());
         }

@@ -107,6 +107,20 @@ public final class TestBrand {
         return outcome.substring(outcome.indexOf(':') + 1);
     }
 
+    /** Lets the API keys that the first administrator has now read codes in EPCIS. */
+    public void allowCodesInEpcis() {
+        admin.list("people/keys").stream()
+                .filter(key -> key.getString("state").equals("VALID") && !key.getBoolean("readsCodes"))
+                .forEach(key -> allowCodesInEpcis(key.getString("id")));
+    }
+
+    public void allowCodesInEpcis(String keyId) {
+        approve(admin.post("people/keys/" + keyId + "/code-access", Body.EMPTY)
+                .expect(202)
+                .object()
+                .getString("approval"));
+    }
+
     /** Tries to approve as this person. */
     public static Reply decide(ApiClient person, String approval) {
         return person.post("approvals/" + approval + "/decisions", Body.of("approve", true));

@@ -1,5 +1,6 @@
 package com.jitrace.app.exchange.epcis.capture;
 
+import com.jitrace.app.exchange.epcis.reader.EpcisDelivery;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
@@ -28,6 +29,7 @@ public class EpcisEventProofService {
     private final TeamService teamService;
     private final EpcisAnchorRepository epcisAnchorRepository;
     private final EpcisEventRepository epcisEventRepository;
+    private final EpcisDelivery.Factory deliveries;
 
     @Inject
     EpcisEventProofService(
@@ -35,7 +37,9 @@ public class EpcisEventProofService {
             ChainGateway chain,
             TeamService teamService,
             EpcisAnchorRepository epcisAnchorRepository,
-            EpcisEventRepository epcisEventRepository) {
+            EpcisEventRepository epcisEventRepository,
+            EpcisDelivery.Factory deliveries) {
+        this.deliveries = deliveries;
         this.teamService = teamService;
         this.unitOfWork = unitOfWork;
         this.chain = chain;
@@ -56,9 +60,13 @@ public class EpcisEventProofService {
         EpcisAnchorRepository.Anchor anchor =
                 unitOfWork.inTransaction(() -> epcisAnchorRepository.anchorOf(event.id()));
         int index = Math.toIntExact(event.id() - anchor.firstEvent());
-        JsonObjectBuilder proof = JsonFactory.object()
-                .add("body", event.kept().text())
-                .add("hash", event.kept().hash())
+        JsonObjectBuilder proof = JsonFactory.object();
+        // only the text as it was sent leads to the commitment
+        String body = event.kept().text();
+        if (deliveries.deliverToCaller(List.of(event)).getFirst().kept().text().equals(body)) {
+            proof.add("body", body);
+        }
+        proof.add("hash", event.kept().hash())
                 .add("salt", HexFormat.of().formatHex(anchor.commitments().salt(index)))
                 .add("index", index)
                 .add("size", anchor.leaves().size())

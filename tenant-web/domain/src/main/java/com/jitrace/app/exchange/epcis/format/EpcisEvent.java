@@ -28,6 +28,9 @@ public record EpcisEvent(JsonObject json) {
     public static final String PARTY_URN = "urn:jitrace:party:";
 
     public static final String REGION_URN = "urn:jitrace:region:";
+
+    /** Names an item without its code, like {@code urn:jitrace:item:7F3KQ:12}. */
+    public static final String ITEM_URN = "urn:jitrace:item:";
     /** Begins the bizStep of a pack's business step, like {@code urn:jitrace:step:food.cool}. */
     public static final String STEP_URN = "urn:jitrace:step:";
 

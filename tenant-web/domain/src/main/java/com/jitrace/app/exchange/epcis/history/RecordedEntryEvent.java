@@ -177,7 +177,7 @@ final class RecordedEntryEvent {
                 .map(codes -> codes.isAdopted()
                         ? adoptedEpcs.get(new ItemReference(ref, index))
                         : product(codes.batch()) + "/21/" + codes.code(index).value())
-                .orElse("urn:jitrace:item:" + ref + ":" + index);
+                .orElse(EpcisEvent.ITEM_URN + ref + ":" + index);
     }
 
     private static String product(IssuedBatch batch) {

@@ -37,6 +37,11 @@ record EpcPattern(String start, boolean open, Optional<Pattern> shape) {
                             + (WITH_INDICATOR.contains(whole.group(1)) ? "\\d" : "")
                             + whole.group(2).replace("*", ""))));
         }
+        // the beginning of a serial would let a reader spell out codes, symbol by symbol
+        if (value.matches("(?s)urn:epc:idpat:.*[^.]\\*")) {
+            throw EpcisEventQuery.wrong(
+                    "In " + value + ", the star must stand for a whole part, as in 0614141.107346.*.");
+        }
         String link = Epc.canonical(value.replaceFirst("/(21|10)/\\*$", ""));
         boolean open = (value.startsWith("urn:epc:idpat:") && value.endsWith("*"))
                 || link.matches(".*/(01/\\d{14}|414/\\d{13})");

@@ -1,6 +1,5 @@
 package com.jitrace.app.exchange.epcis.query;
 
-import com.jitrace.app.exchange.epcis.format.EpcisDocumentWriter;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
@@ -99,8 +98,8 @@ final class EpcisEventQueries {
         return query.byEventTime ? "epcis_event_time" : "PRIMARY";
     }
 
-    EpcisPagedQueryResult page(PageToken start, int perPage) {
-        List<EpcisDocumentWriter.Dated> found = new ArrayList<>();
+    EpcisPagedQueryResult<EpcisEventRepository.Row> page(PageToken start, int perPage) {
+        List<EpcisEventRepository.Row> found = new ArrayList<>();
         PageToken at = start;
         int examined = 0;
         int examinedCharacters = 0;
@@ -112,7 +111,7 @@ final class EpcisEventQueries {
                             perPage + 1,
                             Math.max(CANDIDATES_MIN, Math.min(examined * 2, EXAMINED_EVENTS_MAX - examined))));
             if (candidates.isEmpty()) {
-                return new EpcisPagedQueryResult(found, Optional.empty());
+                return new EpcisPagedQueryResult<>(found, Optional.empty());
             }
             Map<Long, EpcisEventRepository.Row> rows = epcisEventRepository
                     .withIds(candidates.stream()
@@ -123,22 +122,22 @@ final class EpcisEventQueries {
                     .collect(Collectors.toMap(EpcisEventRepository.Row::id, row -> row));
             for (Candidate one : candidates) {
                 if (at.given() >= query.countLimit.orElse(Integer.MAX_VALUE)) {
-                    return new EpcisPagedQueryResult(found, Optional.empty());
+                    return new EpcisPagedQueryResult<>(found, Optional.empty());
                 }
                 EpcisEventRepository.Row row = rows.get(one.id());
                 if (row != null && query.matches(row.kept())) {
                     characters += one.characters();
                     if (found.size() == perPage || (!found.isEmpty() && characters > PAGE_CHARACTERS_MAX)) {
-                        return new EpcisPagedQueryResult(found, Optional.of(at));
+                        return new EpcisPagedQueryResult<>(found, Optional.of(at));
                     }
-                    found.add(row.dated());
+                    found.add(row);
                 }
                 at = new PageToken(one.id(), one.eventTime(), start.newest(), start.given() + found.size());
                 examined++;
                 examinedCharacters += one.characters();
             }
         }
-        return new EpcisPagedQueryResult(found, Optional.of(at));
+        return new EpcisPagedQueryResult<>(found, Optional.of(at));
     }
 
     /** The next ones, but no more than fit into a page. */

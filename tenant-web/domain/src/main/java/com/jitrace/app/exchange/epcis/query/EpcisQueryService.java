@@ -3,6 +3,7 @@ package com.jitrace.app.exchange.epcis.query;
 import com.jitrace.app.exchange.epcis.format.EpcisDocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisException;
 import com.jitrace.app.exchange.epcis.history.EpcisEventGenerationTask;
+import com.jitrace.app.exchange.epcis.reader.EpcisDelivery;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.exchange.epcis.store.EpcisIndexedField;
 import com.jitrace.app.organisation.account.Allowed;
@@ -17,12 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Answers queries over the events of the signed-in user's organisation. Only administrators search, because events list codes. */
+/** Answers queries over the events of the signed-in user's organisation. Only administrators search. */
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class EpcisQueryService {
     public static final int PAGE_EVENTS_MAX = 1_000;
     private static final int COUNTED_PAGES_MAX = 20;
+    private static final int EPCS_AT_ONCE_MAX = 50;
 
     private final UnitOfWork unitOfWork;
     private final EpcisEventGenerationTask epcisEventGenerationTask;
@@ -30,6 +32,7 @@ public class EpcisQueryService {
     private final EpcisEventQueries.Factory epcisEventQueriesFactory;
     private final EpcisFilterQueries epcisFilterQueries;
     private final EpcisEventRepository epcisEventRepository;
+    private final EpcisDelivery.Factory deliveries;
 
     @Inject
     EpcisQueryService(
@@ -38,7 +41,9 @@ public class EpcisQueryService {
             TeamService teamService,
             EpcisEventQueries.Factory epcisEventQueriesFactory,
             EpcisFilterQueries epcisFilterQueries,
-            EpcisEventRepository epcisEventRepository) {
+            EpcisEventRepository epcisEventRepository,
+            EpcisDelivery.Factory deliveries) {
+        this.deliveries = deliveries;
         this.unitOfWork = unitOfWork;
         this.epcisEventGenerationTask = epcisEventGenerationTask;
         this.teamService = teamService;
@@ -52,13 +57,14 @@ public class EpcisQueryService {
      *
      * @param token of the page, or "" for the first
      */
-    public EpcisPagedQueryResult page(Map<String, List<String>> parameters, String token, int perPage) {
+    public EpcisPagedQueryResult<EpcisDocumentWriter.Dated> page(
+            Map<String, List<String>> parameters, String token, int perPage) {
         OrganisationId self = teamService.leader().organisation();
         EpcisEventQuery query = new EpcisEventQuery(parameters, link -> epcisEventGenerationTask.entriesOf(self, link));
         if (token.isEmpty()) {
             requireCurrent();
         }
-        return unitOfWork.readDatabaseOf(self, () -> {
+        EpcisPagedQueryResult<EpcisEventRepository.Row> stored = unitOfWork.readDatabaseOf(self, () -> {
             EpcisEventQueries search = epcisEventQueriesFactory.create(query);
             PageToken start =
                     token.isEmpty() ? new PageToken(0, 0, epcisEventRepository.lastId(), 0) : PageToken.read(token);
@@ -67,6 +73,7 @@ public class EpcisQueryService {
             }
             return search.page(start, Math.clamp(perPage, 1, PAGE_EVENTS_MAX));
         });
+        return new EpcisPagedQueryResult<>(deliveries.deliverToCaller(stored.events()), stored.next());
     }
 
     /** Throws {@link EpcisException} while older records are being turned into events. */
@@ -85,7 +92,7 @@ public class EpcisQueryService {
                         EpcisException.Kind.QUERY_TOO_COMPLEX,
                         "So many events are not counted in advance. Leave maxEventCount out, or narrow the query.");
             }
-            EpcisPagedQueryResult page = search.page(next.get(), PAGE_EVENTS_MAX);
+            EpcisPagedQueryResult<?> page = search.page(next.get(), PAGE_EVENTS_MAX);
             if (next.get().given() + page.events().size() > limit) {
                 throw new EpcisException(EpcisException.Kind.QUERY_TOO_LARGE, "More than " + limit + " events match.");
             }
@@ -96,10 +103,10 @@ public class EpcisQueryService {
     /** The stored event with this id and its error declaration, without waiting for older records. */
     public List<EpcisDocumentWriter.Dated> withId(String eventId) {
         teamService.leader();
-        return justCaptured(eventId);
+        return deliveries.deliverToCaller(unitOfWork.inTransaction(() -> epcisEventRepository.withId(eventId)));
     }
 
-    /** The same for the answer to the capture that has brought this event, which needs no administrator. */
+    /** The same for the answer to the capture that has brought this event. Its sender has the codes, and need be no administrator. */
     public List<EpcisDocumentWriter.Dated> justCaptured(String eventId) {
         return unitOfWork.inTransaction(() -> epcisEventRepository.withId(eventId)).stream()
                 .map(EpcisEventRepository.Row::dated)
@@ -109,6 +116,30 @@ public class EpcisQueryService {
     /** The values that occur in a field, ascending behind {@code after}. */
     public List<String> values(EpcisIndexedField field, String after, int rowsMax) {
         requireCurrent();
+        return field == EpcisIndexedField.EPC ? epcs(after, rowsMax) : storedValues(field, after, rowsMax);
+    }
+
+    /** A product whose codes the caller may not have is skipped as a whole, because it can have millions. */
+    private List<String> epcs(String after, int rowsMax) {
+        EpcisDelivery delivery = deliveries.toCaller();
+        List<String> found = new ArrayList<>();
+        for (String last = after; found.size() < rowsMax; ) {
+            List<String> stored =
+                    storedValues(EpcisIndexedField.EPC, last, Math.min(rowsMax - found.size(), EPCS_AT_ONCE_MAX));
+            if (stored.isEmpty()) {
+                break;
+            }
+            List<String> shown = delivery.epcsUntilWithheld(stored);
+            found.addAll(shown);
+            last = shown.size() == stored.size()
+                    ? stored.getLast()
+                    : stored.get(shown.size()).replaceFirst("[^/:]*$", Character.toString(Character.MAX_CODE_POINT));
+        }
+        delivery.log();
+        return found;
+    }
+
+    private List<String> storedValues(EpcisIndexedField field, String after, int rowsMax) {
         return unitOfWork.inTransaction(() -> {
             List<String> found = new ArrayList<>();
             // one step in the index for each value, however many events have it

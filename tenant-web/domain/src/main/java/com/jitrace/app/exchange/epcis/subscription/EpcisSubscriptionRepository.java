@@ -17,7 +17,7 @@ class EpcisSubscriptionRepository implements EpcisTaskDueTimeQueries {
             "(NOT s.streams OR s.last_event < (SELECT last_event FROM epcis_counter) OR ?)",
             EpcisEventRepository.isBehindReadModel());
 
-    record Due(String id, String name, JsonObject query, JsonObject definition, long cursor, long at) {}
+    record Due(String id, String name, JsonObject query, JsonObject definition, String keyLine, long cursor, long at) {}
 
     private final Session session;
 
@@ -33,7 +33,7 @@ class EpcisSubscriptionRepository implements EpcisTaskDueTimeQueries {
 
     List<Due> due(long now) {
         return Sql.of(
-                        "SELECT s.id, q.name, q.definition AS query_definition, s.definition, s.last_event, s.due_at FROM epcis_subscription s JOIN epcis_query q ON q.name = s.query_name WHERE s.due_at <= ? AND ?",
+                        "SELECT s.id, q.name, q.definition AS query_definition, s.definition, s.key_line, s.last_event, s.due_at FROM epcis_subscription s JOIN epcis_query q ON q.name = s.query_name WHERE s.due_at <= ? AND ?",
                         now,
                         HAS_WORK)
                 .list(
@@ -43,6 +43,7 @@ class EpcisSubscriptionRepository implements EpcisTaskDueTimeQueries {
                                 row.getString("name"),
                                 JsonFactory.read(row.getString("query_definition")),
                                 JsonFactory.read(row.getString("definition")),
+                                row.getString("key_line"),
                                 row.getLong("last_event"),
                                 row.getLong("due_at")));
     }
@@ -83,11 +84,17 @@ class EpcisSubscriptionRepository implements EpcisTaskDueTimeQueries {
     }
 
     void insert(
-            SubscriptionEndpoints.Endpoint endpoint, String query, JsonObject definition, long lastEvent, long dueAt) {
+            SubscriptionEndpoints.Endpoint endpoint,
+            String keyLine,
+            String query,
+            JsonObject definition,
+            long lastEvent,
+            long dueAt) {
         Sql.of(
-                        "INSERT INTO epcis_subscription (id, query_name, definition, wrapped_key, streams, last_event, due_at) VALUES (?)",
+                        "INSERT INTO epcis_subscription (id, key_line, query_name, definition, wrapped_key, streams, last_event, due_at) VALUES (?)",
                         List.of(
                                 endpoint.id(),
+                                keyLine,
                                 query,
                                 definition.toString(),
                                 endpoint.wrappedToken(),

@@ -97,7 +97,8 @@ public class EpcisSubscriptionService {
                     .add("reportIfEmpty", !streams && request.getBoolean("reportIfEmpty", false));
             schedule.ifPresentOrElse(times -> described.add("schedule", times), () -> described.add("stream", true));
             JsonObject definition = described.build();
-            epcisSubscriptionRepository.insert(endpoint, query, definition, epcisEventRepository.lastBefore(from), due);
+            epcisSubscriptionRepository.insert(
+                    endpoint, grantor.keyLine(), query, definition, epcisEventRepository.lastBefore(from), due);
             JsonObjectBuilder answer = JsonFactory.object();
             definition.forEach(answer::add);
             return answer.add("secret", endpoint.secret()).build();

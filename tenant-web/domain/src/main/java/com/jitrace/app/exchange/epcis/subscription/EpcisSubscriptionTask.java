@@ -39,8 +39,8 @@ class EpcisSubscriptionTask implements EpcisTask {
         List<EpcisSubscriptionRepository.Due> all =
                 unitOfWork.readDatabaseOf(organisation, () -> epcisSubscriptionRepository.due(unitOfWork.now()));
         for (EpcisSubscriptionRepository.Due due : all) {
-            NewEpcisEventFinder.Found found =
-                    newEpcisEventFinder.after(organisation, due.cursor(), EpcisEventQuery.parameters(due.query()));
+            NewEpcisEventFinder.Found found = newEpcisEventFinder.after(
+                    organisation, due.keyLine(), due.cursor(), EpcisEventQuery.parameters(due.query()));
             unitOfWork.inDatabaseOf(organisation, () -> serve(organisation, due, found));
         }
         return all.isEmpty() ? Progress.IDLE : Progress.ADVANCED;

@@ -25,9 +25,9 @@ public class EpcisExportService {
         this.newEpcisEventFinder = newEpcisEventFinder;
     }
 
-    Optional<OutgoingFile.Next> after(String cursor, String format) {
+    Optional<OutgoingFile.Next> after(String keyId, String cursor, String format) {
         NewEpcisEventFinder.Found found = newEpcisEventFinder.after(
-                unitOfWork.user().organisation(), cursor.isEmpty() ? 0 : Long.parseLong(cursor), Map.of());
+                unitOfWork.user().organisation(), keyId, cursor.isEmpty() ? 0 : Long.parseLong(cursor), Map.of());
         if (found.events().isEmpty()) {
             return Optional.empty();
         }

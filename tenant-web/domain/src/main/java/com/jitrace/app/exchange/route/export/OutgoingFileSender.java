@@ -110,7 +110,7 @@ public class OutgoingFileSender {
                     ? routeTableExportQueries.stock(cursor, format)
                     : routeTableExportQueries.movements(cursor, format);
         }
-        return epcisExportService.after(cursor, format);
+        return epcisExportService.after(route.key(), cursor, format);
     }
 
     private void noteSent(IntegrationRoute route, OutgoingFile file) {

@@ -78,7 +78,11 @@ public class ExportAndClosurePage implements TodoSource {
     }
 
     public boolean isReady() {
-        return dataExportService.newest().flatMap(Job::result).isPresent();
+        return dataExportService
+                .newest()
+                .filter(dataExportService::mayFetch)
+                .flatMap(Job::result)
+                .isPresent();
     }
 
     public @Nullable String act(String what) throws IOException {

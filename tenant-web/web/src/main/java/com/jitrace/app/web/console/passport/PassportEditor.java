@@ -58,9 +58,9 @@ public class PassportEditor {
 
     @PostConstruct
     void begin() {
-        found = asked().isEmpty() || passportListService.authors().isEmpty()
+        found = subject().isEmpty() || passportListService.authors().isEmpty()
                 ? Optional.empty()
-                : passportListService.find(asked(), pageAddress.text("kind"));
+                : passportListService.find(subject(), pageAddress.text("kind"));
         chapters = found.filter(own -> !own.archived())
                 .flatMap(EditablePassport::declared)
                 .map(declared -> declared.type().chapters().stream()
@@ -83,6 +83,17 @@ public class PassportEditor {
                 .filter(one -> !one.isEmpty())
                 .findFirst()
                 .orElse("");
+    }
+
+    /** The list names items by their numbers. The page then shows neither the code nor the public address, which has it. */
+    public boolean isByNumber() {
+        return !pageAddress.text("item").isEmpty();
+    }
+
+    private String subject() {
+        return isByNumber()
+                ? passportListService.codeOf(pageAddress.text("item")).orElse("")
+                : asked();
     }
 
     private InputChapter chapter(DeclaredPassport declared, PassportType.Chapter chapter) {
@@ -150,7 +161,10 @@ public class PassportEditor {
     public String about() {
         ProductIdentifier named = passport().subject().identifier();
         return consolePageContext.say(
-                "passport.about." + named.granularity().id(), named.gtin(), named.lot(), named.code());
+                "passport.about." + named.granularity().id(),
+                named.gtin(),
+                named.lot(),
+                isByNumber() ? consolePageContext.items(pageAddress.text("item")) : named.code());
     }
 
     public @Nullable String save() {
@@ -184,14 +198,14 @@ public class PassportEditor {
     public @Nullable String saveDraft() {
         return tell(passportService.draft(
                 pack(),
-                PassportChange.of(asked(), changed()),
+                PassportChange.of(subject(), changed()),
                 consolePageContext.text().language()));
     }
 
     public @Nullable String discardDraft() {
         return passportService.draft(
                                 pack(),
-                                PassportChange.of(asked(), Map.of()),
+                                PassportChange.of(subject(), Map.of()),
                                 consolePageContext.text().language())
                         instanceof PassportResult.NotWritten not
                 ? saveResultMessages.refuse(not.faults())
@@ -201,7 +215,7 @@ public class PassportEditor {
     private @Nullable String write(Optional<Boolean> archived) {
         return tell(passportService.publish(
                 pack(),
-                new PassportChange(0, asked(), changed(), archived),
+                new PassportChange(0, subject(), changed(), archived),
                 consolePageContext.text().language()));
     }
 

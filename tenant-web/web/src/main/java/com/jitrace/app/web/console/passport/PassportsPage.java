@@ -3,6 +3,8 @@ package com.jitrace.app.web.console.passport;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.passport.author.PassportAuthor;
 import com.jitrace.app.passport.reading.PassportListService;
+import com.jitrace.app.passport.subject.PassportGranularity;
+import com.jitrace.app.passport.subject.ProductIdentifier;
 import com.jitrace.app.web.console.insight.DisplayNameLookup;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
@@ -59,8 +61,10 @@ public class PassportsPage {
     }
 
     public String address(PassportListService.PassportRow row) {
-        return "/console/passport.xhtml?of="
-                + pageAddress.encoded(passportListService.identifier(row).path());
+        return row.granularity() == PassportGranularity.ITEM
+                ? "/console/passport.xhtml?item=" + pageAddress.encoded(row.qualifier())
+                : "/console/passport.xhtml?of="
+                        + pageAddress.encoded(new ProductIdentifier(row.gtin(), row.qualifier(), "").path());
     }
 
     private Stream<PassportAuthor> authors() {

@@ -66,7 +66,9 @@ public record AssemblyTraceNode(
         @Schema(description = "For a manufacturer's supplied parts: that of the first")
         Optional<TraceSource> source) {
     public record TraceSource(
-            @Schema(description = "The code, serial number or mark on the part")
+            @Schema(
+                    description =
+                            "The code, serial number or mark on the part; of a secret one only its ends, like 7F3KQ…9PKC")
             String label,
 
             @Schema(description = "Its maker's, or empty") String serial,

@@ -23,9 +23,12 @@ public record ApiKeyResponse(
         @Schema(description = "A sign-in name") String owner,
 
         @Schema(description = "The last use in milliseconds since 1970, to the minute; 0 when none is known")
-        long usedAt) {
+        long usedAt,
 
-    static ApiKeyResponse of(ApiKeyService.Key key) {
+        @Schema(description = "Whether two administrators have allowed it to read codes in EPCIS")
+        boolean readsCodes) {
+
+    static ApiKeyResponse of(ApiKeyService.Key key, boolean readsCodes) {
         List<ApiKeyScope> scopes = key.scopes().stream()
                 .sorted(Comparator.comparing(ApiKeyScope::name))
                 .toList();
@@ -37,6 +40,7 @@ public record ApiKeyResponse(
                 key.state() == ApiKeyService.State.REVOKED,
                 key.state(),
                 key.owner(),
-                key.usedAt());
+                key.usedAt(),
+                readsCodes);
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.people;
 
+import com.jitrace.app.exchange.epcis.reader.KeyCodeAccessService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.ApiKeyService;
@@ -44,6 +45,8 @@ public class ApiKeysResource {
             @Max(value = ApiKeySettings.DAYS_MAX, message = "at most {value}")
             int days) {}
 
+    public record KeyCodeAccessAsked(String approval) {}
+
     public record NewApiKey(
             @Schema(description = "The secret; it cannot be shown again")
             SecretText key) {}
@@ -51,10 +54,15 @@ public class ApiKeysResource {
     @Inject
     private ApiKeyService apiKeyService;
 
+    @Inject
+    private KeyCodeAccessService keyCodeAccessService;
+
     @GET
     @Operation(operationId = "listApiKeys", summary = "List one's own API keys")
     public List<ApiKeyResponse> own() {
-        return apiKeyService.own().stream().map(ApiKeyResponse::of).toList();
+        return apiKeyService.own().stream()
+                .map(key -> ApiKeyResponse.of(key, keyCodeAccessService.readsCodes(key.id())))
+                .toList();
     }
 
     @POST
@@ -106,6 +114,33 @@ public class ApiKeysResource {
             description = "For administrators.")
     public void revokeAny(@PathParam("id") String id) {
         if (!apiKeyService.revokeAny(id)) {
+            throw RequestValidation.notFound();
+        }
+    }
+
+    @POST
+    @Path("{id}/code-access")
+    @Allowed(Role.BRAND_ADMIN)
+    @Operation(
+            operationId = "askKeyCodeAccess",
+            summary = "Let an API key read codes in EPCIS",
+            description =
+                    "Another administrator must approve it. It covers the key's successors, routes and subscriptions.")
+    @APIResponseSchema(value = KeyCodeAccessAsked.class, responseCode = "202")
+    public Response allowCodes(@PathParam("id") String id) {
+        return Response.accepted(keyCodeAccessService
+                        .ask(id)
+                        .map(KeyCodeAccessAsked::new)
+                        .orElseThrow(RequestValidation::notFound))
+                .build();
+    }
+
+    @DELETE
+    @Path("{id}/code-access")
+    @Allowed(Role.BRAND_ADMIN)
+    @Operation(operationId = "endKeyCodeAccess", summary = "Stop an API key's reading of codes")
+    public void stopCodes(@PathParam("id") String id) {
+        if (!keyCodeAccessService.stop(id)) {
             throw RequestValidation.notFound();
         }
     }

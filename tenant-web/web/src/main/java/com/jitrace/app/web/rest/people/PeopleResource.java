@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.people;
 
+import com.jitrace.app.exchange.epcis.reader.KeyCodeAccessService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyService;
 import com.jitrace.app.organisation.account.Role;
@@ -87,6 +88,9 @@ public class PeopleResource {
     @Inject
     private ApiKeyService apiKeyService;
 
+    @Inject
+    private KeyCodeAccessService keyCodeAccessService;
+
     @GET
     @Operation(operationId = "listPeople", summary = "List the organisation's people")
     public List<PersonAnswer> members() {
@@ -135,7 +139,9 @@ public class PeopleResource {
         return new AccessAnswer(
                 members(),
                 invitations,
-                apiKeyService.ofOrganisation().stream().map(ApiKeyResponse::of).toList());
+                apiKeyService.ofOrganisation().stream()
+                        .map(key -> ApiKeyResponse.of(key, keyCodeAccessService.readsCodes(key.id())))
+                        .toList());
     }
 
     @POST

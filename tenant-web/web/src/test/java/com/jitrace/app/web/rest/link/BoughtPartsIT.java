@@ -90,7 +90,10 @@ class BoughtPartsIT {
                 .getJsonObject("source");
 
         assertThat(Stream.of("label", "maker", "supplier").map(source::getString))
-                .containsExactly(bearings.code(2), BEARINGS.organisation.name(), dealer.organisation.name());
+                .containsExactly(
+                        PartSource.shortened(bearings.code(2)),
+                        BEARINGS.organisation.name(),
+                        dealer.organisation.name());
     }
 
     @Test
@@ -102,7 +105,9 @@ class BoughtPartsIT {
         replace(bearings.code(0), bearings.code(2)).expect(200);
         TestApplication.running().settleAndPublish();
 
-        assertThat(PUMPS.admin.get("trace/back?of=" + pumps.code(0)).text()).contains(bearings.code(2), motors.code(0));
+        assertThat(PUMPS.admin.get("trace/back?of=" + pumps.code(0)).text())
+                .contains(PartSource.shortened(bearings.code(2)), PartSource.shortened(motors.code(0)))
+                .doesNotContain(bearings.code(2), motors.code(0));
     }
 
     @Test

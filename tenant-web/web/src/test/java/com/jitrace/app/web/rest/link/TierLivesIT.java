@@ -3,6 +3,7 @@ package com.jitrace.app.web.rest.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.supply.hold.StandardHoldReasons;
+import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.testing.Crash;
 import com.jitrace.app.testing.TestApplication;
@@ -339,7 +340,7 @@ class TierLivesIT {
                                     .stream(),
                             whole
                                     .part
-                                    .map(part -> part.code() + " by "
+                                    .map(part -> PartSource.shortened(part.code()) + " by "
                                             + part.tier.maker().organisation.name())
                                     .stream())
                     .toList();

@@ -41,6 +41,7 @@ final class Company {
     private final Instant start;
 
     Company(int stories) {
+        brand.allowCodesInEpcis();
         admitPartners();
         batches.put(Kind.MOTOR, brand.issued(brand.product("Motor"), stories * Kind.MOTOR.itemsPerStory));
         batches.put(Kind.CHARGER, brand.issued(brand.product("Charger"), stories * Kind.CHARGER.itemsPerStory));

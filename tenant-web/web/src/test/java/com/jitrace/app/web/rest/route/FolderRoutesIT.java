@@ -195,13 +195,26 @@ class FolderRoutesIT {
             assertThat(in.summary()).contains("line.json RECORDED 1 []");
             assertThat(in.folder().files("failed", ".errors.csv")).hasSize(2);
             assertThat(wine.acts(0)).contains("release");
-
+            BRAND.allowCodesInEpcis(out.read().getString("key"));
             out.runToEnd();
             StringBuilder sent = new StringBuilder();
             for (Path file : out.folder().files("out", ".xml")) {
                 sent.append(Files.readString(file));
             }
             assertThat(sent).contains("EPCISDocument").containsOnlyOnce(wine.code(0));
+        }
+    }
+
+    @Test
+    void aRouteWhoseKeyIsNotApprovedGetsQuantities() throws IOException {
+        Batch wine = BRAND.released(BRAND.product("Counted"), 3);
+        try (TestRoute out = TestRoute.of(BRAND.admin, "epcis-out", "FOLDER", Body.of("format", "xml"))) {
+            out.runToEnd();
+
+            assertThat(out.folder().only("out", ".xml"))
+                    .content()
+                    .contains(wine.gtin() + "</epcClass><quantity>3<")
+                    .doesNotContain(wine.codes());
         }
     }
 
