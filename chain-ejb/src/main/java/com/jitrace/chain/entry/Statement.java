@@ -1,6 +1,7 @@
 package com.jitrace.chain.entry;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -38,7 +39,12 @@ public sealed interface Statement
         return statement;
     }
 
-    /** All entry types. */
+    /** The names of all entry types. */
+    static Set<String> types() {
+        return Readers.BY_TYPE.keySet();
+    }
+
+    /** The reader of each entry type. */
     final class Readers {
         private static final Map<String, Function<JsonFieldReader, Statement>> BY_TYPE = Map.ofEntries(
                 Map.entry(NewPartyStatement.TYPE, NewPartyStatement::read),
@@ -102,9 +108,5 @@ public sealed interface Statement
         }
 
         private Readers() {}
-
-        static int types() {
-            return BY_TYPE.size();
-        }
     }
 }

@@ -145,7 +145,8 @@ class StatementTest {
 
     @Test
     void everyTypeHasAnExample() {
-        assertThat(oneOfEach().stream().map(Statement::type).distinct()).hasSize(Statement.Readers.types());
+        assertThat(oneOfEach().stream().map(Statement::type).distinct())
+                .hasSize(Statement.types().size());
     }
 
     @Test

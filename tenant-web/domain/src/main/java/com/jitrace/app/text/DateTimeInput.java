@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -60,10 +61,10 @@ public record DateTimeInput(LocalDate day, Optional<LocalTime> time, Optional<Zo
         }
     }
 
-    /** A zone like Europe/Berlin or +08:00; UTC for a blank text, empty for an unknown one. */
+    /** A zone like Europe/Berlin or +08:00; empty for an unknown one. */
     public static Optional<ZoneId> zone(String typed) {
         try {
-            return Optional.of(ZoneId.of(typed.isBlank() ? "UTC" : typed.strip()));
+            return Optional.of(ZoneId.of(typed.strip()));
         } catch (DateTimeException unknown) {
             return Optional.empty();
         }
@@ -78,6 +79,11 @@ public record DateTimeInput(LocalDate day, Optional<LocalTime> time, Optional<Zo
         return time.isEmpty() && day.equals(LocalDate.ofInstant(Instant.ofEpochMilli(now), zone))
                 ? Math.min(millis, now)
                 : millis;
+    }
+
+    /** The same where the zone may be unknown; empty if this time needs it. The zone is asked for only then. */
+    public Optional<Long> millis(Supplier<Optional<ZoneId>> zone, long now) {
+        return offset.map(ZoneId.class::cast).or(zone).map(known -> millis(known, now));
     }
 
     private static LocalTime time(Matcher timed) {

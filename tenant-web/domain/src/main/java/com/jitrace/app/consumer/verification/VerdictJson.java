@@ -180,7 +180,7 @@ public final class VerdictJson {
         return json;
     }
 
-    /** What the public record says of an owner. */
+    /** What the signed record says of an owner. */
     public static JsonObjectBuilder owner(ItemOwnership owner) {
         JsonObjectBuilder json = JsonFactory.object()
                 .add("key", owner.key())

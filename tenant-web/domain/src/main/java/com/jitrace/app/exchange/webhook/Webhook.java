@@ -1,5 +1,6 @@
 package com.jitrace.app.exchange.webhook;
 
+import com.jitrace.app.organisation.event.PublicEventTypes;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
 import java.net.URI;
 import java.util.List;
@@ -55,10 +56,6 @@ public record Webhook(
     }
 
     boolean wants(String type) {
-        return types.isEmpty()
-                || types.stream()
-                        .anyMatch(one -> one.endsWith("*")
-                                ? type.startsWith(one.substring(0, one.length() - 1))
-                                : one.equals(type));
+        return types.isEmpty() || types.stream().anyMatch(one -> PublicEventTypes.matches(one, type));
     }
 }

@@ -19,6 +19,7 @@ import java.util.function.Function;
 @Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class WebhookService {
     public static final int WEBHOOKS_MAX = 10;
+    public static final String UNKNOWN_TYPE = "webhook.type-unknown";
 
     static final Set<Role> ROLES = Set.of(Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER);
 
@@ -27,8 +28,15 @@ public class WebhookService {
     /** @param secret it cannot be shown again; "" for a chat */
     public record Added(String id, String secret) implements Outcome {}
 
-    /** @param code the key of a text */
-    public record NotSaved(String field, String code) implements Outcome {}
+    /**
+     * @param code the key of a text
+     * @param argument of that text, or ""
+     */
+    public record NotSaved(String field, String code, String argument) implements Outcome {
+        public NotSaved(String field, String code) {
+            this(field, code, "");
+        }
+    }
 
     private final WebhookUpdater webhookUpdater;
     private final WebhookMessageQueue webhookMessageQueue;
@@ -95,6 +103,7 @@ public class WebhookService {
     public Optional<NotSaved> change(String id, WebhookForm form) {
         SignedInUser admin = webhookUpdater.administrator();
         return formatFault(admin, id, Optional.empty())
+                .or(() -> subscriptionFault(admin, id, form.url()))
                 .or(() -> fault(form))
                 .or(() -> replace(admin, id, webhook -> form));
     }
@@ -131,6 +140,15 @@ public class WebhookService {
                 .map(webhook -> new NotSaved("format", "webhook.format-fixed"));
     }
 
+    /** A subscription's messages can have codes, which only the API key that chose its address may read. */
+    private Optional<NotSaved> subscriptionFault(SignedInUser admin, String id, String url) {
+        return webhookUpdater
+                .find(admin, id)
+                .filter(webhook -> webhook.source() == Webhook.Source.SUBSCRIPTION
+                        && !webhook.url().equals(url))
+                .map(webhook -> new NotSaved("url", "webhook.address-fixed"));
+    }
+
     /** @param change runs in the transaction */
     private Optional<NotSaved> replace(SignedInUser admin, String id, Function<WebhookEntity, WebhookForm> change) {
         AccessGrantor grantor = webhookUpdater.grantor(admin);
@@ -152,7 +170,9 @@ public class WebhookService {
             return Optional.of(new NotSaved("label", "webhook.label-length"));
         }
         return form.hasReadableTypes()
-                ? addressFault(form.url())
+                ? form.unknownType()
+                        .map(type -> new NotSaved("types", UNKNOWN_TYPE, type))
+                        .or(() -> addressFault(form.url()))
                 : Optional.of(new NotSaved("types", "webhook.types-form"));
     }
 

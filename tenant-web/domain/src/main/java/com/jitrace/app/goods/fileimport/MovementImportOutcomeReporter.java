@@ -19,6 +19,7 @@ import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.LocalisableMessage;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
@@ -46,10 +47,7 @@ public record MovementImportOutcomeReporter(ImportFileCheck check, UnaryOperator
                 .filter(step -> step.at().isPresent())
                 .findFirst()
                 .ifPresent(step -> check.note(LocalisableMessage.of(
-                        "table.times",
-                        MovementImporter.zone(check.options()),
-                        check.file().cell(step.row(), MovementColumns.AT),
-                        time(step))));
+                        "table.times", shownZone(), check.file().cell(step.row(), MovementColumns.AT), time(step))));
         if (!steps.openedUnits().isEmpty()) {
             check.note(LocalisableMessage.of("table.opened", String.join(", ", steps.openedUnits())));
         }
@@ -129,7 +127,11 @@ public record MovementImportOutcomeReporter(ImportFileCheck check, UnaryOperator
 
     private String time(MovementStep step) {
         return step.at()
-                .map(at -> MINUTE.format(Instant.ofEpochMilli(at).atZone(MovementImporter.zone(check.options()))))
+                .map(at -> MINUTE.format(Instant.ofEpochMilli(at).atZone(shownZone())))
                 .orElse("");
+    }
+
+    private ZoneId shownZone() {
+        return MovementImporter.zone(check.options()).orElse(ZoneId.of("UTC"));
     }
 }

@@ -43,11 +43,11 @@ public class MovementImportService {
 
     /** @param zone of the times that name none */
     public ImportResult read(String act, byte[] bytes, ZoneId zone) {
-        return read(act, bytes, zone, List.of());
+        return read(act, bytes, Optional.of(zone), List.of());
     }
 
     /** @param ignored the headers of columns to leave out */
-    public ImportResult read(String act, byte[] bytes, ZoneId zone, List<String> ignored) {
+    public ImportResult read(String act, byte[] bytes, Optional<ZoneId> zone, List<String> ignored) {
         return read(
                 MovementImporter.options(act, zone),
                 bytes,

@@ -28,6 +28,7 @@ import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.table.VoidedRowMark;
+import com.jitrace.app.text.DateTimeInput;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.Writer;
@@ -83,17 +84,17 @@ public class MovementImporter implements Importer {
         this.movementRoles = movementRoles;
     }
 
-    /** @param zone of the times that name none */
-    public static ImportOptions options(String act, ZoneId zone) {
-        return ImportOptions.of(ACT, act).with(ZONE, zone.getId());
+    /** @param zone of the times that name none; without it, such a time is a fault */
+    public static ImportOptions options(String act, Optional<ZoneId> zone) {
+        return ImportOptions.of(ACT, act).with(ZONE, zone.map(ZoneId::getId).orElse(""));
     }
 
     static ImportableMovementKind act(ImportOptions options) {
         return ImportableMovementKind.read(options.text(ACT)).orElseThrow();
     }
 
-    static ZoneId zone(ImportOptions options) {
-        return ZoneId.of(options.text(ZONE));
+    static Optional<ZoneId> zone(ImportOptions options) {
+        return DateTimeInput.zone(options.text(ZONE));
     }
 
     @Override

@@ -7,6 +7,7 @@ import com.jitrace.app.goods.movement.step.MovementTimeLimits;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.table.MappedTable.FieldRow;
+import com.jitrace.app.text.DateTimeInput;
 import com.jitrace.app.text.LocalisableMessage;
 import java.time.ZoneId;
 import java.util.HashMap;
@@ -20,7 +21,7 @@ final class PlaceAndTimeReader {
     private static final int SUGGESTED_PLACES_MAX = 100;
 
     private final ImportFileCheck check;
-    private final ZoneId zone;
+    private final Optional<ZoneId> zone;
     private final long now;
     private final Map<UnresolvedPlaceInput, Optional<PlaceInput>> places = new HashMap<>();
     private final Map<UnresolvedPlaceInput, String> suggestedPlaces = new HashMap<>();
@@ -71,7 +72,16 @@ final class PlaceAndTimeReader {
         if (typed.isEmpty()) {
             return Optional.empty();
         }
-        List<Long> meanings = MovementTimeLimits.meanings(typed, zone, now);
+        List<DateTimeInput> written = MovementTimeLimits.meanings(typed);
+        List<Long> meanings = written.stream()
+                .flatMap(time -> time.millis(() -> zone, now).stream())
+                .toList();
+        if (meanings.size() < written.size()) {
+            check.fault(row.fault(MovementColumns.AT, "time.no-zone")
+                    .withCode("TIME_ZONE")
+                    .withValue(typed));
+            return Optional.empty();
+        }
         Optional<Long> recent = meanings.stream()
                 .filter(time -> MovementTimeLimits.isRecent(time, now))
                 .findFirst();
@@ -97,7 +107,9 @@ final class PlaceAndTimeReader {
             // no suggestion: a program that took it would record another day
             MovementImportFaultCode problem =
                     meanings.isEmpty() ? MovementImportFaultCode.TIME_FORM : MovementImportFaultCode.TIME_WINDOW;
-            check.fault(problem.in(row, MovementColumns.AT, zone.getId()).withValue(typed));
+            check.fault(
+                    problem.in(row, MovementColumns.AT, zone.map(ZoneId::getId).orElse("UTC"))
+                            .withValue(typed));
         }
         return recent;
     }

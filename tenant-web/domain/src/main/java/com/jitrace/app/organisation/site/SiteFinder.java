@@ -128,6 +128,11 @@ public class SiteFinder {
 
     /** The time zone of the organisation whose database is open. */
     public ZoneId zone() {
-        return timeZoneSettingRepository.find().orElse(ZoneId.of("UTC"));
+        return chosenZone().orElse(ZoneId.of("UTC"));
+    }
+
+    /** Empty until the organisation has chosen a zone or listed a site. */
+    public Optional<ZoneId> chosenZone() {
+        return timeZoneSettingRepository.find();
     }
 }

@@ -13,6 +13,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Adds, changes and closes the signed-in organisation's sites, and those that a brand lists for its partners. */
@@ -45,10 +46,10 @@ public class SiteService {
         this.siteRepository = siteRepository;
     }
 
-    /** The organisation's time zone, in which times without an offset are read. */
-    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
-    public ZoneId zone() {
-        return unitOfWork.inTransaction(siteFinder::zone);
+    /** The organisation's time zone, in which times without an offset are read; empty if it has none. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
+    public Optional<ZoneId> zone() {
+        return unitOfWork.readOnly(siteFinder::chosenZone);
     }
 
     /** By name. */

@@ -151,7 +151,7 @@ class MovementImportCheckTest {
     private record Checked(List<MovementStep> good, List<FieldFault> faults) {}
 
     private static Checked check(String act, String text) {
-        ImportOptions options = MovementImporter.options(act, ZoneId.of("Europe/Berlin"));
+        ImportOptions options = MovementImporter.options(act, Optional.of(ZoneId.of("Europe/Berlin")));
         ImportTable table = file(text);
         ImportFileCheck check = ImportFileCheck.of(
                 new MappedTable(table, MovementColumns.of(MovementImporter.act(options), table), ColumnChoices.NONE),

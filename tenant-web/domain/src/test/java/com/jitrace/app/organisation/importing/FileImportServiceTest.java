@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
@@ -42,7 +43,7 @@ class FileImportServiceTest {
         return asBrand(() -> fileImportService.upload(
                 MovementImporter.KIND,
                 ("code,region\n" + rows).getBytes(StandardCharsets.UTF_8),
-                MovementImporter.options("sell", ZoneOffset.UTC)));
+                MovementImporter.options("sell", Optional.of(ZoneOffset.UTC))));
     }
 
     private StagedFile commitByJob(String id, boolean leaveOut) {

@@ -82,7 +82,11 @@ public class RequestBodyBinder implements ReaderInterceptor {
                             "The field \"" + field
                                     + "\" does not apply beside the other fields. Name the goods in one way.");
                 });
-        fields.accept(new SentRequestFields(ignored, byNull.getOrDefault(true, Set.of())));
+        List<String> withReadOnly = json.keySet().stream()
+                .filter(field ->
+                        ignored.contains(field) || (!json.isNull(field) && ReadOnlyFields.contains(type, field)))
+                .toList();
+        fields.accept(new SentRequestFields(withReadOnly, byNull.getOrDefault(true, Set.of())));
         return body;
     }
 

@@ -45,8 +45,12 @@ final class RequestBodyValidator {
     private final Map<String, WebApplicationException> faults = new LinkedHashMap<>();
 
     /** @param path the way to this object for messages, like {@code "vendors[2]."} */
-    RequestBodyValidator(JsonObject json, Class<?> type, String path) {
+    RequestBodyValidator(JsonObject sent, Class<?> type, String path) {
         List<Field> fields = FIELDS.computeIfAbsent(type, Field::of);
+        AcceptsFieldsOf answer = type.getAnnotation(AcceptsFieldsOf.class);
+        JsonObject json = answer == null
+                ? sent
+                : ReadOnlyFields.without(sent, type, answer.value()).asJsonObject();
         if (!type.isAnnotationPresent(OpenToUnknownFields.class)) {
             refuseUnknown(json, fields, path);
         }

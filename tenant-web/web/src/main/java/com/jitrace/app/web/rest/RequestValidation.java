@@ -3,6 +3,7 @@ package com.jitrace.app.web.rest;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.text.DateTimeInput;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestExceptionMapper;
 import jakarta.json.JsonNumber;
@@ -12,6 +13,7 @@ import jakarta.ws.rs.WebApplicationException;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Checks of a request that its record cannot state; a missing or invalid field is answered with 400 and its name. */
 public final class RequestValidation {
@@ -36,21 +38,24 @@ public final class RequestValidation {
     }
 
     /** Milliseconds since 1970, from such a number or from a written time, which is in this zone unless it has an offset. */
-    public static long time(JsonValue value, String field, ZoneId zone, long now) {
+    public static long time(JsonValue value, String field, Supplier<Optional<ZoneId>> zone, long now) {
         if (value instanceof JsonNumber) {
             return RequestBodyValidator.whole(value, field, Long.MAX_VALUE).longValue();
         }
-        return readTime(value, zone, now).orElseThrow(() -> wrongForm(field, "a time like 2026-12-18T14:00:00+01:00"));
+        return writtenTime(value)
+                .orElseThrow(() -> wrongForm(field, "a time like 2026-12-18T14:00:00+01:00"))
+                .millis(zone, now)
+                .orElseThrow(() -> refuse(
+                        "TIME_ZONE",
+                        "The field \"" + field + "\": "
+                                + Texts.in(Language.ENGLISH).say("time.no-zone")));
     }
 
-    /** Like {@link #time}, but empty for a value of another form. */
-    public static Optional<Long> readTime(JsonValue value, ZoneId zone, long now) {
-        if (value instanceof JsonNumber number) {
-            return Optional.of(number).filter(JsonNumber::isIntegral).map(whole -> (long) whole.doubleValue());
-        }
+    /** Empty unless the value is a text that means one time. */
+    public static Optional<DateTimeInput> writtenTime(JsonValue value) {
         List<DateTimeInput> meanings =
                 value instanceof JsonString text ? DateTimeInput.meanings(text.getString()) : List.of();
-        return meanings.size() == 1 ? Optional.of(meanings.getFirst().millis(zone, now)) : Optional.empty();
+        return meanings.size() == 1 ? Optional.of(meanings.getFirst()) : Optional.empty();
     }
 
     /** The tag of the language that a translation names. */
@@ -69,6 +74,20 @@ public final class RequestValidation {
     /** @param form ends the sentence "The field must be" */
     public static WebApplicationException wrongForm(String field, String form) {
         return refuse("FIELD_FORM", "The field \"" + field + "\" must be " + form + ".");
+    }
+
+    public static WebApplicationException unknownEventType(String type) {
+        return refuse("TYPE_UNKNOWN", Texts.in(Language.ENGLISH).say("webhook.type-unknown", type));
+    }
+
+    /** Refuses a parameter that is neither empty nor one of the known names. */
+    public static void requireOneOf(String parameter, String value, List<String> known) {
+        if (!value.isEmpty() && !known.contains(value)) {
+            throw refuse(
+                    "FIELD_FORM",
+                    "The parameter \"" + parameter + "\" cannot be \"" + value + "\". It takes "
+                            + String.join(", ", known) + ".");
+        }
     }
 
     public static OrganisationId organisation(String id) {

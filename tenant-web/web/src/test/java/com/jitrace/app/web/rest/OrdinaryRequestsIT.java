@@ -116,7 +116,8 @@ class OrdinaryRequestsIT {
         Body sale = Body.codes(WINE.code(2)).in("Hessen").and("city", "Kassel").and("at", at.toString());
 
         assertThat(CLIENT.post("sales", sale.in("DE-XX")).problem(400)).isEqualTo("PLACE");
-        assertThat(CLIENT.post("sales", sale.and("at", "2020-01-01")).faults()).containsExactly("capture.time-window");
+        assertThat(CLIENT.post("sales", sale.and("at", "2020-01-01T12:00Z")).faults())
+                .containsExactly("capture.time-window");
         assertThat(CLIENT.post("sales", sale.and("dryRun", true)).problem(400)).isEqualTo("FIELD_UNKNOWN");
         assertThat(CLIENT.post("sales?dryRun=true", sale).problem(400)).isEqualTo("FIELD_UNKNOWN");
         assertThat(CLIENT.post("sales", sale.and("batch", WINE.ref())).problem(400))

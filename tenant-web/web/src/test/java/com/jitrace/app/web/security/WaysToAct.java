@@ -202,7 +202,7 @@ final class WaysToAct implements AutoCloseable {
     private Way webhook() {
         return receiving(
                 "webhook",
-                made("webhooks", Body.of("url", receiver.url()).and("types", List.of("webhook.test")))
+                made("webhooks", Body.of("url", receiver.url()).and("types", List.of("vouchers.used-up")))
                         .getString("id"));
     }
 

@@ -27,6 +27,8 @@ import java.util.stream.Stream;
 public final class EpcisEventQuery {
     static final int VALUES_MAX = 1_000;
     static final int PARAMETERS_MAX = 30;
+    private static final List<String> EVENT_TYPES =
+            List.of("ObjectEvent", "AggregationEvent", "AssociationEvent", "TransactionEvent", "TransformationEvent");
     private static final Pattern CONDITION = Pattern.compile("(EQ|GT|GE|LT|LE|MATCH|WD|EXISTS)_(.+)");
 
     /** Events that have one of these terms in the index. */
@@ -143,6 +145,14 @@ public final class EpcisEventQuery {
         }
         if (name.equals("EQ_action") && !Set.of("ADD", "OBSERVE", "DELETE").containsAll(values)) {
             throw wrong("EQ_action takes ADD, OBSERVE and DELETE.");
+        }
+        if (name.equals("EQ_eventType")) {
+            values.stream()
+                    .filter(type -> !EVENT_TYPES.contains(CbvVocabulary.comparable(type)))
+                    .findFirst()
+                    .ifPresent(type -> {
+                        throw wrong(type + " is no event type. Known are " + String.join(", ", EVENT_TYPES) + ".");
+                    });
         }
         String operator = parts.group(1);
         EpcisQueryField field =

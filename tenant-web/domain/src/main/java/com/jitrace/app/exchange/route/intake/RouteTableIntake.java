@@ -7,10 +7,10 @@ import com.jitrace.app.exchange.route.RouteDocumentResult;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.exchange.route.RouteReceiptService;
 import com.jitrace.app.goods.fileimport.MovementImportService;
-import com.jitrace.app.insight.stock.OrganisationFeaturesInUseQueries;
 import com.jitrace.app.organisation.importing.FileImportService;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportResult;
+import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.text.BilingualText;
@@ -25,31 +25,27 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class RouteTableIntake {
     private final MovementImportService movementImportService;
-    private final OrganisationFeaturesInUseQueries organisationFeaturesInUseQueries;
+    private final SiteService siteService;
     private final RouteReceiptService routeReceiptService;
     private final FileImportService fileImportService;
 
     @Inject
     RouteTableIntake(
             MovementImportService movementImportService,
-            OrganisationFeaturesInUseQueries organisationFeaturesInUseQueries,
+            SiteService siteService,
             RouteReceiptService routeReceiptService,
             FileImportService fileImportService) {
         this.fileImportService = fileImportService;
         this.routeReceiptService = routeReceiptService;
         this.movementImportService = movementImportService;
-        this.organisationFeaturesInUseQueries = organisationFeaturesInUseQueries;
+        this.siteService = siteService;
     }
 
     RouteReceipt take(IntegrationRoute route, RouteDocument document, byte[] file) {
         List<String> ignored = Stream.of(route.setting("ignore").split("[,，、]", -1))
                 .filter(header -> !header.isBlank())
                 .toList();
-        ImportResult read = movementImportService.read(
-                route.setting("act"),
-                file,
-                organisationFeaturesInUseQueries.profile().zone(),
-                ignored);
+        ImportResult read = movementImportService.read(route.setting("act"), file, siteService.zone(), ignored);
         String staged =
                 read instanceof ImportResult.Preview preview ? preview.file().id() : "";
         return routeReceiptService.issue(

@@ -3,7 +3,6 @@ package com.jitrace.app.goods.movement.step;
 import com.jitrace.app.table.CellFormat;
 import com.jitrace.app.text.DateTimeInput;
 import java.time.Duration;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -33,12 +32,9 @@ public final class MovementTimeLimits {
         return millis <= now && millis >= now - AGE_MILLIS_MAX;
     }
 
-    /** What a cell can mean, in milliseconds. Of two meanings at most one is recent, since they lie weeks apart. */
-    public static List<Long> meanings(String cell, ZoneId zone, long now) {
-        return DateTimeInput.meanings(DAYS.matcher(cell).matches() ? CellFormat.date(Double.parseDouble(cell)) : cell)
-                .stream()
-                .map(time -> time.millis(zone, now))
-                .toList();
+    /** What a cell can mean. Of two meanings at most one is recent, since they lie weeks apart. */
+    public static List<DateTimeInput> meanings(String cell) {
+        return DateTimeInput.meanings(DAYS.matcher(cell).matches() ? CellFormat.date(Double.parseDouble(cell)) : cell);
     }
 
     /** Whether a step may have this time. If it is not recent, its entry has the present time and commits to the earlier one. */

@@ -101,7 +101,7 @@ public class WebhookEditor {
     }
 
     private @Nullable String refuse(WebhookService.NotSaved not) {
-        return consolePageContext.refuseAt(not.field(), consolePageContext.say(not.code()));
+        return consolePageContext.refuseAt(not.field(), consolePageContext.say(not.code(), not.argument()));
     }
 
     private @Nullable String unknown() {

@@ -12,6 +12,7 @@ import com.jitrace.app.goods.recording.ImportPlaceOption;
 import com.jitrace.app.governance.tier.PartnerImporter;
 import com.jitrace.app.organisation.importing.FileImportService;
 import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.writing.PassportImporter;
 import com.jitrace.app.supply.attachment.AttachmentImporter;
@@ -56,6 +57,7 @@ public class ImportUploadBean {
     private final ConsolePageContext consolePageContext;
     private final UploadedZipService uploadedZipService;
     private final MovementImporter movementImporter;
+    private final SiteService siteService;
 
     @Inject
     ImportUploadBean(
@@ -64,7 +66,9 @@ public class ImportUploadBean {
             UnitOfWork unitOfWork,
             ConsolePageContext consolePageContext,
             UploadedZipService uploadedZipService,
-            MovementImporter movementImporter) {
+            MovementImporter movementImporter,
+            SiteService siteService) {
+        this.siteService = siteService;
         this.uploadedZipService = uploadedZipService;
         this.fileImportService = fileImportService;
         this.placeField = placeField;
@@ -79,10 +83,10 @@ public class ImportUploadBean {
     }
 
     public @Nullable String checkMovements() throws IOException {
-        Optional<ZoneId> known = DateTimeInput.zone(zone);
-        return known.isEmpty()
+        Optional<ZoneId> known = zone.isBlank() ? siteService.zone() : DateTimeInput.zone(zone);
+        return known.isEmpty() && !zone.isBlank()
                 ? consolePageContext.refuseAt("zone", consolePageContext.say("table.zone-unknown"))
-                : upload(MovementImporter.KIND, MovementImporter.options(act, known.get()));
+                : upload(MovementImporter.KIND, MovementImporter.options(act, known));
     }
 
     public @Nullable String checkLine() throws IOException {

@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.rest.AcceptsFieldsOf;
 import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -25,6 +26,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 @RequestScoped
 @Allowed(Role.BRAND_ADMIN)
 public class ThresholdsResource {
+    @AcceptsFieldsOf(ThresholdValues.class)
     public record ThresholdValues(
             @Schema(description = "From which a code is on the list; 10 up to amberPoints")
             int alertPoints,

@@ -5,6 +5,7 @@ import com.jitrace.app.supply.assembly.BillOfMaterialView;
 import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.rest.AcceptsFieldsOf;
 import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -14,6 +15,7 @@ import java.util.function.Function;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 @Schema(name = "BillRequest")
+@AcceptsFieldsOf(AssembliesResource.BillAnswer.class)
 public record BillOfMaterialRequest(
         @Schema(description = "Up to 500") Optional<List<@Valid BillLineRequest>> lines) {
     public record BillLineRequest(

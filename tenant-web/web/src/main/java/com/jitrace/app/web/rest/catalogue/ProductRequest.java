@@ -3,8 +3,8 @@ package com.jitrace.app.web.rest.catalogue;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductForm;
 import com.jitrace.app.goods.catalogue.ProductTexts;
+import com.jitrace.app.web.rest.AcceptsFieldsOf;
 import com.jitrace.app.web.rest.RequestValidation;
-import jakarta.json.JsonValue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +17,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 @Schema(
         description =
                 "A product's data. A field that is left out keeps its value; an empty text, list or object empties it.")
+@AcceptsFieldsOf(ProductResponse.class)
 public record ProductRequest(
         String gtin,
 
@@ -41,13 +42,7 @@ public record ProductRequest(
         Optional<List<MediaRequest>> media,
 
         @Schema(description = "Languages that are not named keep their words; one without words is removed")
-        Optional<List<TranslationRequest>> translations,
-
-        @Schema(description = "Not used, so that an answer can be sent back")
-        Optional<JsonValue> id,
-
-        @Schema(description = "Not used, so that an answer can be sent back")
-        Optional<JsonValue> sheetHash) {
+        Optional<List<TranslationRequest>> translations) {
     public record VendorRequest(
             String name,
 
@@ -58,15 +53,7 @@ public record ProductRequest(
             Optional<String> link) {}
 
     public record MediaRequest(
-            @Schema(description = "From /media") String sha256,
-            String title,
-            String language,
-
-            @Schema(description = "Not used, so that an answer can be sent back")
-            Optional<JsonValue> mediaType,
-
-            @Schema(description = "Not used, so that an answer can be sent back")
-            Optional<JsonValue> bytes) {}
+            @Schema(description = "From /media") String sha256, String title, String language) {}
 
     public record TranslationRequest(
             @Schema(description = "A tag like fr, pt-BR or zh-CN")

@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.web.rest.AcceptsFieldsOf;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
@@ -73,6 +74,7 @@ public class CodeBatchesResource {
         }
     }
 
+    @AcceptsFieldsOf(BatchAnswer.class)
     public record CodeOrderRequest(
             @Schema(description = "The product's id") String product, int count) {}
 

@@ -13,6 +13,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.table.SaveResult;
+import com.jitrace.app.web.rest.AcceptsFieldsOf;
 import com.jitrace.app.web.rest.ImportColumnParameters;
 import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.PageParameters;
@@ -85,6 +86,7 @@ public class SerialAdoptionsResource {
 
     public record AdoptionStarted(String batch, String job, int count) {}
 
+    @AcceptsFieldsOf(SerialPermitAnswer.class)
     public record SerialPermitRequest(
             String gtin,
 

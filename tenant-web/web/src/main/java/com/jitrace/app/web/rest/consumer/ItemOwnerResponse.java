@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** Describes what {@link VerdictJson#owner} writes. */
-@Schema(name = "ItemOwner", description = "What the public record says of an item's owner")
+@Schema(name = "ItemOwner", description = "What the signed record says of an item's owner")
 public record ItemOwnerResponse(
         @Schema(description = "An Ed25519 public key, in base64")
         String key,

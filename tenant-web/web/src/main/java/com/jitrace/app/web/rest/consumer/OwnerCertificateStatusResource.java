@@ -22,6 +22,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -90,6 +91,7 @@ public class OwnerCertificateStatusResource {
             @QueryParam("format") @DefaultValue("") @Parameter(description = "jwt for a list that is secured as a JWT")
                     String format) {
         OwnerRequestSupport.unlessTooSoon(rateLimits.readStatusList(ClientAddress.of(http)));
+        RequestValidation.requireOneOf("format", format, List.of("jwt"));
         boolean jwt =
                 format.equals("jwt") || String.valueOf(http.getHeader("Accept")).startsWith(JWT);
         Response.ResponseBuilder answer = Response.ok(credentialStatusListService

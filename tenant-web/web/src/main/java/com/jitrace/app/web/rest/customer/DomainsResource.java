@@ -3,6 +3,7 @@ package com.jitrace.app.web.rest.customer;
 import com.jitrace.app.governance.branddomain.BrandDomainService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.web.rest.AcceptsFieldsOf;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -23,6 +24,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 @RequestScoped
 @Allowed(Role.BRAND_ADMIN)
 public class DomainsResource {
+    @AcceptsFieldsOf(DomainResponse.class)
     public record DomainRequest(
             @Schema(description = "Like check.example.com") String name) {}
 

@@ -3,6 +3,7 @@ package com.jitrace.app.web.rest.customer;
 import com.jitrace.app.governance.customer.LicencePlanService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.web.rest.AcceptsFieldsOf;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -23,6 +24,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 @RequestScoped
 @Allowed(Role.OPERATOR)
 public class LicencePlansResource {
+    @AcceptsFieldsOf(PlanResponse.class)
     public record PlanRequest(
             String name,
             long codes,

@@ -4,6 +4,7 @@ import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.web.rest.AcceptsFieldsOf;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -22,6 +23,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 @RequestScoped
 @Allowed(Role.BRAND_ADMIN)
 public class LogoResource {
+    @AcceptsFieldsOf(LogoFields.class)
     public record LogoFields(
             @Schema(description = "The SHA-256 of an uploaded picture; without it, no logo")
             Optional<String> picture) {}

@@ -2,6 +2,7 @@ package com.jitrace.app.web.rest.gate;
 
 import com.jitrace.app.supply.gate.GateSettingsInput;
 import com.jitrace.app.supply.gate.SamplingPlan;
+import com.jitrace.app.web.rest.AcceptsFieldsOf;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RequestWithAlternatives;
 import java.util.HashSet;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
+@AcceptsFieldsOf(GatesResource.GateAnswer.class)
 public record GateOpeningRequest(
         String name,
 

@@ -140,6 +140,7 @@ public class GatesResource {
             @PathParam("gate") String gate,
             @QueryParam("v") @DefaultValue("1") @Parameter(description = "2 for the compact form of the content")
                     String version) {
+        RequestValidation.requireOneOf("v", version, List.of("1", "2"));
         GateSnapshotService.Snapshot taken = gateSnapshotService
                 .take(gate, version.equals("2") ? GateSnapshotService.Form.COMPACT : GateSnapshotService.Form.LISTED)
                 .orElseThrow(RequestValidation::notFound);

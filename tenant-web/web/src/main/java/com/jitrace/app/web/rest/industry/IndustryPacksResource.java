@@ -10,6 +10,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.web.rest.AcceptsFieldsOf;
 import com.jitrace.app.web.rest.IndustryPackFieldResponse;
 import com.jitrace.app.web.rest.IndustryPackFindingResponse;
 import com.jitrace.app.web.rest.ListChangeResponse;
@@ -55,6 +56,7 @@ public class IndustryPacksResource {
             @Schema(description = "Each is pack.report") List<String> reports) {}
 
     @Schema(description = "What is left out stays as it is")
+    @AcceptsFieldsOf(PackAnswer.class)
     public record PackChoiceRequest(
             boolean enabled,
 

@@ -11,6 +11,7 @@ import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.LocalisableMessage;
+import com.jitrace.app.web.rest.AcceptsFieldsOf;
 import com.jitrace.app.web.rest.FileReadingRemarkResponse;
 import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.RequestValidation;
@@ -45,6 +46,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class LabelDesignsResource {
     @Schema(description = "What is left out is as in the standard design")
+    @AcceptsFieldsOf(LabelDesignAnswer.class)
     public record LabelDesignRequest(
             @Schema(description = "Of the design that it replaces")
             Optional<String> id,

@@ -97,8 +97,8 @@ public class BusinessStepsResource {
                                 request.step(),
                                 request.where().or(lastUserPlaceService::ofOwnSite),
                                 request.at()
-                                        .map(time -> RequestValidation.time(
-                                                time, "at", siteService.zone(), clock.millis()))),
+                                        .map(time ->
+                                                RequestValidation.time(time, "at", siteService::zone, clock.millis()))),
                         request.packValues()),
                 request.codes(),
                 language);

@@ -110,11 +110,11 @@ public class ImportsResource {
             @BeanParam ImportArchiveParameter archive,
             @BeanParam ImportColumnParameters columns,
             byte[] file) {
-        ZoneId known = zone == null || zone.isBlank()
+        Optional<ZoneId> known = zone == null || zone.isBlank()
                 ? siteService.zone()
-                : DateTimeInput.zone(zone)
+                : Optional.of(DateTimeInput.zone(zone)
                         .orElseThrow(() -> RequestValidation.refuse(
-                                "FIELD_FORM", Texts.in(Language.ENGLISH).say("table.zone-unknown")));
+                                "FIELD_FORM", Texts.in(Language.ENGLISH).say("table.zone-unknown"))));
         ImportResult outcome = movementImportService.read(
                 archive.in(MovementImporter.options(Optional.ofNullable(act).orElse(""), known)),
                 file,

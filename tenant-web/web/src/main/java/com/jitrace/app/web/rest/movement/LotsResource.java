@@ -12,6 +12,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.web.rest.AcceptsFieldsOf;
 import com.jitrace.app.web.rest.GoodsFields;
 import com.jitrace.app.web.rest.ImportColumnParameters;
 import com.jitrace.app.web.rest.ListChangeResponse;
@@ -77,6 +78,7 @@ public class LotsResource {
     }
 
     @Schema(description = "A day or attribute that is left out stays as it is; an empty one is removed")
+    @AcceptsFieldsOf(LotAnswer.class)
     public record LotRequest(
             @Schema(description = "Its GTIN or id") String product,
             String lot,

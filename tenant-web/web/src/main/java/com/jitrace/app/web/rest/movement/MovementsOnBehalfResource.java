@@ -99,7 +99,7 @@ public class MovementsOnBehalfResource {
         PlaceInput where = request.where()
                 .orElseThrow(() -> RequestValidation.refuse("PLACE", "A sale needs \"region\", for example DE-HH."));
         Optional<Long> at =
-                request.at().map(time -> RequestValidation.time(time, "at", siteService.zone(), clock.millis()));
+                request.at().map(time -> RequestValidation.time(time, "at", siteService::zone, clock.millis()));
         return record(new SellGoodsCommand(request.selection(), where, at), request, request.packValues(), language);
     }
 

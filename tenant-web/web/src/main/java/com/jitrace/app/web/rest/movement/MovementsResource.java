@@ -155,7 +155,7 @@ public class MovementsResource {
         PlaceInput where = where(request, request.site())
                 .orElseThrow(() -> RequestValidation.refuse("PLACE", "A sale needs \"region\", for example DE-HH."));
         long now = clock.millis();
-        Optional<Long> at = request.at().map(time -> RequestValidation.time(time, "at", siteService.zone(), now));
+        Optional<Long> at = request.at().map(time -> RequestValidation.time(time, "at", siteService::zone, now));
         return movementResponses.of(
                 movementService.sell(
                         new SellGoodsCommand(goods, where, at),

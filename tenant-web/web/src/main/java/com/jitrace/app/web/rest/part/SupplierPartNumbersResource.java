@@ -9,6 +9,7 @@ import com.jitrace.app.supply.part.SupplierPartNumberService;
 import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.supply.registration.SupplierSheetColumns;
 import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.rest.AcceptsFieldsOf;
 import com.jitrace.app.web.rest.FileDownloads;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
@@ -108,6 +109,7 @@ public class SupplierPartNumbersResource {
         }
     }
 
+    @AcceptsFieldsOf(CodeDraw.class)
     public record CodeDrawRequest(
             @Schema(description = "The supplier's own party, from /supplies")
             String party,

@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLogService;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.bind.Jsonb;
@@ -17,6 +18,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -80,6 +82,10 @@ public class SecurityLogResource {
             @QueryParam("kind") @DefaultValue("") @Parameter(description = "Only entries of this kind") String kind,
             @QueryParam("before") @Parameter(description = "Only entries that are older than the one with this id")
                     long before) {
+        RequestValidation.requireOneOf(
+                "kind",
+                kind,
+                Stream.of(SecurityEvent.Kind.values()).map(Enum::name).toList());
         return securityLogService
                 .find(words, kind, before > 0 ? before : Long.MAX_VALUE, SecurityLogService.ROWS_MAX)
                 .stream()

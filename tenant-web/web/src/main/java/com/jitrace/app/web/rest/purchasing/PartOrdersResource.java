@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.supply.purchasing.PartOrder;
 import com.jitrace.app.supply.purchasing.PartOrderService;
 import com.jitrace.app.supply.purchasing.SupplierUploadLinkService;
+import com.jitrace.app.web.rest.AcceptsFieldsOf;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
@@ -36,6 +37,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class PartOrdersResource {
+    @AcceptsFieldsOf(PartOrderResponse.class)
     public record PartOrderRequest(
             @Schema(description = "A supplier that has been granted codes of the part number, from /allotments")
             String party,

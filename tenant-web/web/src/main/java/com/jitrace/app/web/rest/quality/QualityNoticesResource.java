@@ -9,6 +9,7 @@ import com.jitrace.app.supply.quality.QualityNotice;
 import com.jitrace.app.supply.quality.QualityNoticeHandlingService;
 import com.jitrace.app.supply.quality.QualityNoticeService;
 import com.jitrace.app.supply.quality.QualityNoticeViewService;
+import com.jitrace.app.web.rest.AcceptsFieldsOf;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
@@ -39,6 +40,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @RequestScoped
 @Allowed({Role.SUPPLIER, Role.BRAND_ADMIN, Role.BRAND_USER})
 public class QualityNoticesResource {
+    @AcceptsFieldsOf(QualityNoticeSummary.class)
     public record QualityNoticeRequest(
             @Schema(
                     description =

@@ -11,6 +11,7 @@ import com.jitrace.app.organisation.site.SiteForm;
 import com.jitrace.app.organisation.site.SiteImporter;
 import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.organisation.site.SiteStaffService;
+import com.jitrace.app.web.rest.AcceptsFieldsOf;
 import com.jitrace.app.web.rest.ImportColumnParameters;
 import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.PageParameters;
@@ -77,6 +78,7 @@ public class SitesResource {
         }
     }
 
+    @AcceptsFieldsOf(SiteAnswer.class)
     public record SiteRequest(
             @Schema(description = "Of the site to change; without it, its GLN or its name and place find it")
             Optional<String> id,

@@ -45,7 +45,9 @@ public class DriverWaypointsResource {
     @APIResponseSchema(value = WaypointsAddedResponse.class, responseCode = "200")
     public Response add(DriverWaypointsRequest request, @BeanParam ResponseLanguage language) {
         return driverLinkService
-                .add(request.link(), PositionRequest.read(request.points(), request.datum(), clock.millis()))
+                .add(
+                        request.link(),
+                        PositionRequest.read(request.points(), request.datum(), Optional.empty(), clock.millis()))
                 .map(added -> WaypointsAddedResponse.of(added, language))
                 .orElseGet(() -> RestResponses.refused(
                         "LINK_ENDED",

@@ -1,12 +1,13 @@
 package com.jitrace.app.web.rest.transport;
 
 import com.jitrace.app.goods.transport.ReportedPosition;
+import com.jitrace.app.text.DateTimeInput;
 import com.jitrace.app.web.rest.OpenToUnknownFields;
 import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
-import java.time.ZoneOffset;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -43,7 +44,9 @@ public record PositionRequest(
     private static final int POINTS_MAX = 1_000;
     private static final Pattern DECIMAL = Pattern.compile("-?[0-9]{1,6}(\\.[0-9]{1,20})?");
 
-    static List<ReportedPosition> read(List<PositionRequest> points, Optional<String> datum, long now) {
+    /** @param zone of times without an offset; those are refused without one */
+    static List<ReportedPosition> read(
+            List<PositionRequest> points, Optional<String> datum, Optional<ZoneId> zone, long now) {
         if (points.size() > POINTS_MAX) {
             throw RequestValidation.wrongForm("points", "a list of up to " + POINTS_MAX + " positions");
         }
@@ -52,7 +55,7 @@ public record PositionRequest(
         return points.stream()
                 .map(point -> severalUntimed && point.time().isEmpty()
                         ? ReportedPosition.unreadable("waypoint.no-time")
-                        : point.read(datum.orElse(""), now))
+                        : point.read(datum.orElse(""), zone, now))
                 .toList();
     }
 
@@ -60,20 +63,28 @@ public record PositionRequest(
         return at.or(() -> timestamp);
     }
 
-    private ReportedPosition read(String datumOfRequest, long now) {
+    private ReportedPosition read(String datumOfRequest, Optional<ZoneId> zone, long now) {
         Optional<Double> north = latitude.flatMap(PositionRequest::number);
         Optional<Double> east = longitude.flatMap(PositionRequest::number);
-        Optional<Long> taken =
-                time().isEmpty() ? Optional.of(now) : RequestValidation.readTime(time().get(), ZoneOffset.UTC, now);
+        Optional<DateTimeInput> written = time().flatMap(RequestValidation::writtenTime);
+        Optional<Long> taken = time().isEmpty()
+                ? Optional.of(now)
+                : written.flatMap(text -> text.millis(() -> zone, now)).or(() -> millis(time().get()));
         if (north.isEmpty() || east.isEmpty()) {
             return ReportedPosition.unreadable("waypoint.no-position");
         } else if (taken.isEmpty()) {
-            return ReportedPosition.unreadable("waypoint.time-form");
+            return ReportedPosition.unreadable(written.isPresent() ? "waypoint.no-offset" : "waypoint.time-form");
         }
         double metres = accuracy.map(value -> number(value).orElse(Double.NaN)).orElse(0.0);
         return new ReportedPosition(north.get(), east.get(), metres, taken.get())
                 .inDatum(datum.map(value -> value instanceof JsonString text ? text.getString() : value.toString())
                         .orElse(datumOfRequest));
+    }
+
+    private static Optional<Long> millis(JsonValue value) {
+        return value instanceof JsonNumber number && number.isIntegral()
+                ? Optional.of((long) number.doubleValue())
+                : Optional.empty();
     }
 
     /** Many trackers send their numbers as texts. */

@@ -12,7 +12,9 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.SecretText;
+import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.rest.AcceptsFieldsOf;
 import com.jitrace.app.web.rest.ListChangeResponse;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
@@ -74,6 +76,7 @@ public class TransportsResource {
     }
 
     @Schema(description = "A field that is left out stays; an empty one is removed")
+    @AcceptsFieldsOf(TransportResponse.class)
     public record ForwardingRequest(
             @Schema(description = FORWARDER) Optional<String> forwarder,
             @Schema(description = FORWARDER_NAME) Optional<String> forwarderName,
@@ -146,6 +149,9 @@ public class TransportsResource {
 
     @Inject
     private Clock clock;
+
+    @Inject
+    private SiteService siteService;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
@@ -322,7 +328,11 @@ public class TransportsResource {
                 : Waypoint.WaypointSource.REST;
         return WaypointsAddedResponse.of(
                 waypointService
-                        .add(id, PositionRequest.read(request.points(), request.datum(), clock.millis()), source)
+                        .add(
+                                id,
+                                PositionRequest.read(
+                                        request.points(), request.datum(), siteService.zone(), clock.millis()),
+                                source)
                         .orElseThrow(RequestValidation::notFound),
                 language);
     }

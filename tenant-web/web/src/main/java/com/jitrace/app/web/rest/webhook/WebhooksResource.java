@@ -15,6 +15,7 @@ import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.notification.NotificationTopic;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.web.rest.AcceptsFieldsOf;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
@@ -48,6 +49,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class WebhooksResource {
+    @AcceptsFieldsOf(WebhookResponse.class)
     public record WebhookRequest(
             String url,
             Optional<String> label,
@@ -273,6 +275,9 @@ public class WebhooksResource {
     }
 
     private static Response refused(WebhookService.NotSaved not) {
+        if (not.code().equals(WebhookService.UNKNOWN_TYPE)) {
+            throw RequestValidation.unknownEventType(not.argument());
+        }
         return RestResponses.refused(
                 "NOT_STORED", "Nothing was stored", List.of(RestResponses.Fault.of(not.field(), not.code())));
     }

@@ -4,6 +4,7 @@ import com.jitrace.app.insight.feed.EventFeedService;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.event.PublicEventTypes;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
@@ -151,6 +152,11 @@ public class EventFeedResource {
         if (!after.matches("[0-9]{1,18}")) {
             throw RequestValidation.refuse(
                     "FIELD_FORM", "The parameter \"after\" must be 0, or \"next\" of the last answer.");
+        }
+        for (String type : types) {
+            if (!PublicEventTypes.all().contains(type)) {
+                throw RequestValidation.unknownEventType(type);
+            }
         }
         long last = Long.parseLong(after);
         List<StoredEvent> events = eventFeedService.list(last, types, PageParameters.rows(limit, EVENTS_MAX));

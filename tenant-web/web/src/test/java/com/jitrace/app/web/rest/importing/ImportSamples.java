@@ -96,7 +96,7 @@ final class ImportSamples {
                     case MovementImporter.KIND ->
                         ofItems(
                                 issued(),
-                                MovementImporter.options("release", ZoneOffset.UTC),
+                                MovementImporter.options("release", Optional.of(ZoneOffset.UTC)),
                                 "lot,expires,region",
                                 "L100,2038-07-31,DE-HH");
                     case PackingLineImporter.KIND -> ofItems(issued(), NONE, "case,lot", "395060000000000016,L100");
