@@ -64,7 +64,7 @@ record AccessFileRestorer(LauncherSettings settings, RestoreOptions options, Con
     }
 
     /** The old data folder knows when it wrote its last file. Otherwise only the backup folder itself is trusted, and no copy of it. */
-    private boolean isLast(AccessFile access, RestoreMarker mark) throws IOException {
+    boolean isLast(AccessFile access, RestoreMarker mark) throws IOException {
         Instant outdatedAfter = access.moment().plus(RENEWED_WITHIN);
         boolean workWentOn = mark.backup().isAfter(outdatedAfter)
                 || mark.laterEntries().orElse(List.of()).stream()

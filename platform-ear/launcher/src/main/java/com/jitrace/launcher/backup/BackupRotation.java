@@ -82,11 +82,8 @@ final class BackupRotation {
         List<Path> earlier = newestFirst(NAMES).stream()
                 .filter(one -> one.compareTo(file) <= 0)
                 .collect(Collectors.toCollection(ArrayList::new));
-        Path basisFile = folder.home().resolve(BASIS_FILE);
-        String basis = backup.basis();
-        boolean sameBasis =
-                Files.exists(basisFile) && Files.readString(basisFile).equals(basis);
-        if (earlier.isEmpty() || earlier.getFirst().compareTo(tooOld) <= 0 || !sameBasis) {
+        if (earlier.isEmpty() || earlier.getFirst().compareTo(tooOld) <= 0 || hasBasisChanged()) {
+            String basis = backup.basis();
             delete(newestFirst(NAMES + Pattern.quote(EncryptedFile.UNFINISHED)));
             // twice the last size, because the data have grown since
             while (earlier.size() > KEPT_MIN && backup.roomBytes() < 2 * Files.size(earlier.getFirst())) {
@@ -94,8 +91,18 @@ final class BackupRotation {
                 Files.delete(earlier.removeLast());
             }
             backup.into(file);
-            SecretFiles.replacePrivate(basisFile, basis.getBytes(StandardCharsets.UTF_8));
+            SecretFiles.replacePrivate(folder.home().resolve(BASIS_FILE), basis.getBytes(StandardCharsets.UTF_8));
             delete(earlier.stream().skip(folder.schedule().kept() - 1L).toList());
+        }
+    }
+
+    private boolean hasBasisChanged() throws IOException {
+        Path last = folder.home().resolve(BASIS_FILE);
+        try {
+            return Files.notExists(last) || !Files.readString(last).equals(backup.basis());
+        } catch (SQLException databaseIsDown) {
+            // that has an alert of its own, and no backup is overdue
+            return false;
         }
     }
 

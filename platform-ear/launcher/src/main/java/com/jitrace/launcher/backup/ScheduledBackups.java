@@ -159,7 +159,7 @@ public final class ScheduledBackups implements AutoCloseable {
             }
             accessFails = false;
         } catch (IOException | SQLException | RuntimeException e) {
-            if (!accessFails) {
+            if (!accessFails && !Thread.currentThread().isInterrupted()) {
                 say.accept(
                         "WARNING: the access file in " + folder.path() + " cannot be written; it is tried again: " + e);
             }

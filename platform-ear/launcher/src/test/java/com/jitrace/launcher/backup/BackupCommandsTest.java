@@ -7,6 +7,7 @@ import com.jitrace.launcher.database.SqlDump;
 import com.jitrace.launcher.settings.LauncherSettings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,6 +92,16 @@ class BackupCommandsTest {
                 written(BackupManifest.NAME, "jitrace-backup 1\nmoment 2000-01-01T00:00:00Z\nheight 3\nkeys true\n");
         assertThat(restore(file)).contains("has data already: db");
         assertThat(db).isEmptyDirectory();
+    }
+
+    @Test
+    void aPlainBackupOfAnEarlierVersionNeedsNoKey() throws IOException {
+        Files.createDirectories(place.resolve("home/db"));
+        Path file = written(BackupManifest.NAME, "jitrace-backup 1\nmoment 2000-01-01T00:00:00Z\nheight 3\nkeys true\n");
+        try (InputStream content = new BackupDecryptor(List.of(key)).open(file)) {
+            Files.copy(content, place.resolve("jitrace-20000101-000000.tar.gz"));
+        }
+        assertThat(restore(place.toString(), "--without-newer")).as("it is read up to the check of the folder").contains("has data already: db");
     }
 
     @Test

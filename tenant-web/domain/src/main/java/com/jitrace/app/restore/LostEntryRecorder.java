@@ -21,8 +21,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
-/** Lists a newer chain's entries for an organisation, and records lost recalls and revocations again, because their loss does harm. */
+/** Lists the entries of a newer chain and of the access file for an organisation, and records lost recalls and revocations again, because their loss does harm. */
 @ApplicationScoped
 class LostEntryRecorder {
     private final Outbox outbox;
@@ -47,14 +49,17 @@ class LostEntryRecorder {
 
     /** @param owners the organisation of each party whose entries this one may see */
     void takeIn(OrganisationId organisation, PendingRestore restore, Map<String, String> owners, RestoreDataGap gap) {
-        List<EntryLostInRestore> entries = restore.entries().stream()
+        Set<EntryLostInRestore> ofNewerChain = Set.copyOf(restore.entries());
+        List<EntryLostInRestore> entries = Stream.concat(
+                        restore.entries().stream(), restore.repeated().stream().filter(entry -> !ofNewerChain.contains(entry)))
                 .filter(entry -> owners.containsKey(entry.author()))
                 .toList();
         List<List<Object>> rows = new ArrayList<>();
         for (EntryLostInRestore entry : entries) {
             List<EntryLostInRestore> later = entries.subList(rows.size() + 1, entries.size());
+            boolean onChain = restore.adopted().isPresent() && ofNewerChain.contains(entry);
             long submission = entry.statement()
-                    .filter(any -> restore.adopted().isEmpty())
+                    .filter(any -> !onChain)
                     .filter(any -> organisation.value().equals(owners.get(entry.author())))
                     .flatMap(lost -> toRepeat(lost, later))
                     .map(again -> outbox.addAgain(organisation, entry.author(), again))
@@ -71,7 +76,7 @@ class LostEntryRecorder {
                             .map(lost -> lost instanceof RevokeAuthorisationStatement revoke ? revoke.auth() : "")
                             .orElse(""),
                     submission,
-                    restore.adopted().isPresent() && !entry.lacksDataIn(gap)));
+                    onChain && !entry.lacksDataIn(gap)));
         }
         restoreRepository.insertLostRecords(rows);
     }

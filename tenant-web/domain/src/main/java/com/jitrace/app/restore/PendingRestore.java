@@ -9,6 +9,8 @@ import java.util.Optional;
  * @param suspends false with {@code --keep-keys}
  * @param compared whether a newer chain was read
  * @param adopted its blocks, if they were taken over
+ * @param stopsKnownUntil up to when the access file has brought back stops and used SSCCs; 0 if it has not
+ * @param repeated the recalls and revocations that only the access file has kept
  */
 record PendingRestore(
         long restoredAt,
@@ -16,7 +18,9 @@ record PendingRestore(
         boolean suspends,
         boolean compared,
         List<EntryLostInRestore> entries,
-        Optional<Blocks> adopted) {
+        Optional<Blocks> adopted,
+ long stopsKnownUntil,
+ List<EntryLostInRestore> repeated) {
     record Blocks(long after, long last) {}
 
     /** With {@code --keep-keys} and no newer entries, the operators say that nothing happened after the backup. */

@@ -70,7 +70,7 @@ public class RestoreFinisher {
         databases.inControlTransaction(restoreRepository::findPending).ifPresent(restore -> {
             restore.adopted().ifPresent(laterBlockReplayer::awaitChain);
             forEach(organisations, organisation -> {
-                restoreNumberSkipper.skip(organisation, restore.restoredAt());
+                restoreNumberSkipper.skip(organisation, restore);
                 restore.adopted().ifPresent(blocks -> laterBlockReplayer.project(organisation));
             });
             RestoreDataGap gap = new RestoreDataGap(

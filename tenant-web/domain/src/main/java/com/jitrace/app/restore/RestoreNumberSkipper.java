@@ -1,13 +1,14 @@
 package com.jitrace.app.restore;
 
 import com.jitrace.app.exchange.route.IntegrationRouteRepository;
+import com.jitrace.app.goods.packing.SsccSkipper;
 import com.jitrace.app.organisation.event.EventLog;
 import com.jitrace.app.organisation.tenancy.DatabaseProvisioner;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.Map;
+import java.time.Duration;
 
 /**
  * Lets the numbers that others have seen go on above all that were given before a restore. They are taken from the clock: a fixed gap would give
@@ -24,6 +25,7 @@ class RestoreNumberSkipper {
     private static final long MILLIS_PER_FILE_MIN = 1_000;
 
     private final DatabaseProvisioner databaseProvisioner;
+    private final SsccSkipper ssccSkipper;
     private final EventLog eventLog;
     private final Databases databases;
     private final IntegrationRouteRepository integrationRouteRepository;
@@ -33,14 +35,16 @@ class RestoreNumberSkipper {
             DatabaseProvisioner databaseProvisioner,
             EventLog eventLog,
             Databases databases,
-            IntegrationRouteRepository integrationRouteRepository) {
+            IntegrationRouteRepository integrationRouteRepository, SsccSkipper ssccSkipper) {
+        this.ssccSkipper = ssccSkipper;
         this.databaseProvisioner = databaseProvisioner;
         this.eventLog = eventLog;
         this.databases = databases;
         this.integrationRouteRepository = integrationRouteRepository;
     }
 
-    void skip(OrganisationId organisation, long restoredAt) {
+    void skip(OrganisationId organisation, PendingRestore restore) {
+        long restoredAt = restore.restoredAt();
         long next = restoredAt * NUMBERS_PER_MILLI_MAX;
         // comes first, because it migrates the database of an older backup
         eventLog.skipTo(organisation, next);
@@ -48,18 +52,9 @@ class RestoreNumberSkipper {
             integrationRouteRepository.skipFileNumbersTo(restoredAt / MILLIS_PER_FILE_MIN);
             return true;
         });
-        databaseProvisioner.raiseNextIds(
-                organisation,
-                Map.of(
-                        "outbox",
-                        next,
-                        "notice",
-                        next,
-                        "security_event",
-                        next,
-                        "part_order",
-                        next,
-                        "alert",
-                        restoredAt / MILLIS_PER_CASE_MIN));
+        databaseProvisioner.raiseNextIds(organisation, table -> table.equals("alert") ? restoredAt / MILLIS_PER_CASE_MIN : next);
+        if (restore.mayLoseChanges()) {
+            ssccSkipper.skip(organisation, Duration.ofMillis(restoredAt - Math.max(restore.backupAt(), restore.stopsKnownUntil())));
+        }
     }
 }

@@ -65,7 +65,9 @@ class RestoreRepository {
                 values("entry").stream().map(EntryLostInRestore::parse).toList(),
                 numbers("adopted").stream()
                         .max(Long::compare)
-                        .map(last -> new PendingRestore.Blocks(Collections.min(numbers("after")), last))));
+                        .map(last -> new PendingRestore.Blocks(Collections.min(numbers("after")), last)),
+ numbers("known").stream().max(Long::compare).orElse(0L),
+ AccessFileEntryParser.parse(values("repeat"))));
     }
 
     private List<Long> numbers(String kind) {
@@ -79,7 +81,7 @@ class RestoreRepository {
 
     List<RestoreNoticeService.Restore> currentRestores() {
         return Sql.of(
-                        "SELECT restored_at, backup_at, compared, reviewed_at, adopted FROM restore_review WHERE reviewed_at = 0 OR restored_at = (SELECT MAX(restored_at) FROM restore_review) ORDER BY restored_at DESC")
+                        "SELECT restored_at, backup_at, compared, reviewed_at, adopted, stops_known_until FROM restore_review WHERE reviewed_at = 0 OR restored_at = (SELECT MAX(restored_at) FROM restore_review) ORDER BY restored_at DESC")
                 .list(
                         session,
                         row -> new RestoreNoticeService.Restore(
@@ -87,7 +89,8 @@ class RestoreRepository {
                                 row.getLong("backup_at"),
                                 row.getBoolean("compared"),
                                 row.getBoolean("adopted"),
-                                row.getLong("reviewed_at") > 0));
+                                row.getLong("reviewed_at") > 0,
+ row.getLong("stops_known_until")));
     }
 
     boolean wasRestoredSince(long since) {
@@ -104,11 +107,12 @@ class RestoreRepository {
 
     void insertReview(PendingRestore restore) {
         Sql.of(
-                        "INSERT INTO restore_review (restored_at, backup_at, compared, adopted) VALUES (?, ?, ?, ?)",
+                        "INSERT INTO restore_review (restored_at, backup_at, compared, adopted, stops_known_until) VALUES (?, ?, ?, ?, ?)",
                         restore.restoredAt(),
                         restore.backupAt(),
                         restore.compared(),
-                        restore.adopted().isPresent())
+                        restore.adopted().isPresent(),
+ restore.stopsKnownUntil())
                 .execute(session);
     }
 

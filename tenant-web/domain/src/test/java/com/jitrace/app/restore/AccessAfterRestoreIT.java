@@ -41,9 +41,11 @@ import com.jitrace.app.testing.TestPeople;
 import com.jitrace.app.testing.TestReceiver;
 import com.jitrace.app.text.MinuteFormat;
 import com.jitrace.launcher.backup.AccessFile;
+import com.jitrace.launcher.backup.AdministratorPasswordReset;
 import com.jitrace.launcher.database.InstalledDatabaseState;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -103,6 +105,26 @@ class AccessAfterRestoreIT extends RestoreFixture {
                 .containsSubsequence("RESTORED", "RESTORE_ENDED", "RESTORE_CONFIRMED", "RESTORE_REVIEWED");
         assertThat(asAdmin(APPLICATION.the(SecurityLogService.class)::check).whole())
                 .isTrue();
+    }
+
+    @Test
+    void withoutAnAccessFileAdministratorsNeedAPasswordLink() throws Exception {
+        SignedInUser first = colleague("first", Role.BRAND_ADMIN);
+        APPLICATION.clock().move(Duration.ofSeconds(1));
+        SignedInUser dismissed = colleague("dismissed", Role.BRAND_ADMIN);
+        APPLICATION.as(first, () -> teamService.disable(admin.accountId()));
+        List<String> ofOtherTests = dump(InstalledDatabaseState.CONTROL, "account", "factor", "mailbox");
+        try (Connection control = APPLICATION.connectAsAdministrator()) {
+            AdministratorPasswordReset.run(control, APPLICATION.clock().instant(), line -> {});
+            restore(false, Optional.empty());
+
+            assertThat(List.of(first, dismissed)).noneMatch(AccessAfterRestoreIT::signsIn);
+            assertThat(TestOrganisation.operator(APPLICATION).as(Role.OPERATOR, APPLICATION.the(PasswordResetService.class)::lastAdministrators))
+                    .containsEntry(brand.id().value(), "first@" + brand.id());
+            assertThat(APPLICATION.as(first, restoreReviewService::suspended)).extracting(SuspendedAccess::id).contains(dismissed.accountId());
+        } finally {
+            run(ofOtherTests);
+        }
     }
 
     @Test

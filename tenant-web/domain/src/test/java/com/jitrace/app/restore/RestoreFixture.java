@@ -3,10 +3,14 @@ package com.jitrace.app.restore;
 import com.jitrace.app.consumer.availability.ScanVerdictService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.recall.RecallNotice;
+import com.jitrace.app.supply.recall.RecallService;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.launcher.backup.AccessFile;
 import com.jitrace.launcher.backup.AccessFileLine;
@@ -106,6 +110,25 @@ abstract class RestoreFixture {
             }
         }
         return statements;
+    }
+
+    /** The statements that put the rows of the brand's database back as they are now. */
+    List<String> dumpOfRows() throws IOException, SQLException {
+        return dump(database(brand.id()), column("SHOW TABLES").toArray(String[]::new)).stream()
+                .filter(statement -> !statement.startsWith("CREATE TABLE"))
+                .map(statement -> statement.replaceFirst("^DROP TABLE", "DELETE FROM"))
+                .toList();
+    }
+
+    void recallLot(TestChannel goods) {
+        RecallService recallService = APPLICATION.the(RecallService.class);
+        RecallService.Asked asked = (RecallService.Asked) asAdmin(() -> recallService.ask(
+                recallService.named(TestChannel.LOT, Optional.of(goods.product())),
+                new RecallNotice("Glass", "Bring it back")));
+        APPLICATION.as(
+                brand.anotherPerson(Role.BRAND_ADMIN),
+                () -> APPLICATION.the(ApprovalService.class).decide(asked.approvalId(), true));
+        APPLICATION.settle();
     }
 
     static void run(List<String> statements) throws SQLException {

@@ -24,12 +24,8 @@ import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
 import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.restore.LotNumberReentryService.Form;
-import com.jitrace.app.supply.recall.RecallNotice;
-import com.jitrace.app.supply.recall.RecallService;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.release.UnnamedLotQueries;
 import com.jitrace.app.table.FieldFault;
@@ -249,16 +245,6 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
         scanVerdictService.readRestores();
     }
 
-    private void recallLot(TestChannel goods) {
-        RecallService recallService = APPLICATION.the(RecallService.class);
-        RecallService.Asked asked = (RecallService.Asked) asAdmin(() -> recallService.ask(
-                recallService.named(TestChannel.LOT, Optional.of(goods.product())),
-                new RecallNotice("Glass", "Bring it back")));
-        APPLICATION.as(
-                brand.anotherPerson(Role.BRAND_ADMIN),
-                () -> APPLICATION.the(ApprovalService.class).decide(asked.approvalId(), true));
-    }
-
     private void nameLot(TestChannel goods, int first, int last) {
         TestChannel.certified(naming(goods, first, last, TestChannel.LOT));
     }
@@ -314,12 +300,5 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
 
     private List<String> notesOn(String code) {
         return new VerdictWording(scanVerdictService.look(code).verdict(), Texts.in(Language.ENGLISH)).notes();
-    }
-
-    private List<String> dumpOfRows() throws IOException, SQLException {
-        return dump(database(brand.id()), column("SHOW TABLES").toArray(String[]::new)).stream()
-                .filter(statement -> !statement.startsWith("CREATE TABLE"))
-                .map(statement -> statement.replaceFirst("^DROP TABLE", "DELETE FROM"))
-                .toList();
     }
 }

@@ -20,6 +20,14 @@ public class SsccCounter {
         this.prefix = prefix;
     }
 
+    long numbersLeftOf(long all) {
+        return Math.max(0, all - nextSerial);
+    }
+
+    void skip(long numbers) {
+        nextSerial += numbers;
+    }
+
     long take() {
         return nextSerial++;
     }

@@ -3,7 +3,6 @@ package com.jitrace.app.goods.packing;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import java.util.Optional;
 import org.hibernate.Session;
 
 /** Reads and writes the table {@code sscc_serial} in the open database. */
@@ -17,11 +16,11 @@ class SsccSerialRepository {
         this.session = session;
     }
 
-    Optional<SsccCounter> lock(String id) {
-        return RowLocks.lock(session, SsccCounter.class, id);
-    }
-
-    void insert(SsccCounter ssccSerial) {
-        session.persist(ssccSerial);
+    SsccCounter lockOrCreate(String prefix) {
+        return RowLocks.lock(session, SsccCounter.class, prefix).orElseGet(() -> {
+            SsccCounter first = new SsccCounter(prefix);
+            session.persist(first);
+            return first;
+        });
     }
 }

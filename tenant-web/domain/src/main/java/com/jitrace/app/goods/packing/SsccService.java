@@ -81,12 +81,8 @@ public class SsccService {
     }
 
     private Optional<Sscc> next(String prefix) {
-        SsccCounter serial = ssccSerialRepository.lock(prefix).orElseGet(() -> {
-            SsccCounter first = new SsccCounter(prefix);
-            ssccSerialRepository.insert(first);
-            return first;
-        });
-        int digits = SERIAL_AND_PREFIX_DIGITS - prefix.length();
+        SsccCounter serial = ssccSerialRepository.lockOrCreate(prefix);
+        int digits = serialDigits(prefix);
         String number = String.valueOf(serial.take());
         while (number.length() <= digits) {
             Sscc sscc = Sscc.withCheck(EXTENSION + prefix + "0".repeat(digits - number.length()) + number);
@@ -98,12 +94,16 @@ public class SsccService {
         return Optional.empty();
     }
 
-    /** The shortest prefix, because it leaves the most serial numbers. */
+    static int serialDigits(String prefix) {
+        return SERIAL_AND_PREFIX_DIGITS - prefix.length();
+    }
+
     private Optional<String> prefix(OrganisationId owner) {
-        return organisationDirectory
-                .find(owner)
-                .flatMap(brand -> Arrays.stream(brand.prefixes().split(" "))
-                        .filter(prefix -> !prefix.isBlank())
-                        .min(Comparator.comparingInt(String::length)));
+        return organisationDirectory.find(owner).flatMap(brand -> shortestPrefix(brand.prefixes()));
+    }
+
+    /** It leaves the most serial numbers. */
+    static Optional<String> shortestPrefix(String prefixes) {
+        return Arrays.stream(prefixes.split(" ")).filter(prefix -> !prefix.isBlank()).min(Comparator.comparingInt(String::length));
     }
 }

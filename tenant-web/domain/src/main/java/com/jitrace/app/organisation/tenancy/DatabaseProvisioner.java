@@ -10,7 +10,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.function.ToLongFunction;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
 import org.jspecify.annotations.Nullable;
@@ -192,13 +192,19 @@ public class DatabaseProvisioner {
         }
     }
 
-    /** Lets the ids of these tables go on at the given numbers, unless they are higher already. The database must be migrated. */
-    public void raiseNextIds(OrganisationId organisation, Map<String, Long> byTable) {
+    /** Lets the ids of each table that counts them go on at the given number, unless they are higher already. The database must be migrated. */
+    public void raiseNextIds(OrganisationId organisation, ToLongFunction<String> nextIdOfTable) {
         DatabasePlacement placement = databasePlacements.read(organisation);
         try (Connection connection = connect(placement);
                 Statement statement = connection.createStatement()) {
-            for (Map.Entry<String, Long> table : byTable.entrySet()) {
-                statement.execute("ALTER TABLE " + table.getKey() + " AUTO_INCREMENT = " + table.getValue());
+            List<String> tables = new ArrayList<>();
+            try (ResultSet counted = statement.executeQuery("SELECT table_name FROM information_schema.columns WHERE table_schema = DATABASE() AND extra LIKE '%auto_increment%'")) {
+                while (counted.next()) {
+                    tables.add(counted.getString(1));
+                }
+            }
+            for (String table : tables) {
+                statement.execute("ALTER TABLE " + table + " AUTO_INCREMENT = " + nextIdOfTable.applyAsLong(table));
             }
         } catch (SQLException e) {
             throw new IllegalStateException("the ids of organisation " + organisation + " could not be raised", e);
