@@ -1,11 +1,12 @@
 @param com.jitrace.app.text.Texts text
 @param java.util.List<com.jitrace.app.supply.purchasing.SupplierUploadLinkService.OpenLink> links
-@param String template
+@param String secret
 @param java.util.List<String> done
 @param java.util.List<String> faults
 @param com.jitrace.app.web.template.LegalLinks legal
 @param com.jitrace.app.web.template.TemplateContext parts
 !{var language = text.language();}
+!{var page = com.jitrace.app.supply.purchasing.SupplierUploadLinkService.PATH + "?lang=";}
 <!DOCTYPE html>
 <html lang="${language.tag()}">
 <head>
@@ -20,7 +21,7 @@
 <body>
 <header class="top">
   <p class="brand">JiTrace</p>
-  <nav aria-label="${text.say("page.language")}"><a href="?lang=${language.other().tag()}" lang="${language.other().tag()}"
+  <nav aria-label="${text.say("page.language")}"><a href="${page}${language.other().tag()}#${secret}" lang="${language.other().tag()}"
       data-testid="language">${language.other().ownName()}</a></nav>
 </header>
 <main>
@@ -41,8 +42,12 @@
         </div>
       @endif
       <p>${text.say(link.target().allotment().hasMarks() ? "sheet.link-marks" : "sheet.link-labels")} ${text.say("sheet.link-columns")}</p>
-      <p><a href="${template}?lang=${language.tag()}" data-testid="template">${text.say("table.template")}</a></p>
-      <form method="post" action="?lang=${language.tag()}" enctype="multipart/form-data">
+      <form method="post" action="${page}${language.tag()}">
+        <input type="hidden" name="secret" value="${secret}" />
+        <button class="button plain" name="template" value="csv" data-testid="template">${text.say("table.template")}</button>
+      </form>
+      <form method="post" action="${page}${language.tag()}" enctype="multipart/form-data">
+        <input type="hidden" name="secret" value="${secret}" />
         <label for="sheet">${text.say("sheet.link-file")}</label>
         <input id="sheet" name="sheet" type="file" required="required" accept=".csv,.tsv,.txt,.xlsx,.xls" data-testid="sheet" />
         <label for="archive">${text.say("sheet.link-archive")}</label>
@@ -55,5 +60,6 @@
   </section>
 </main>
 @template.footer(text, legal, parts)
+<script src="/static/secret-link.js" nonce="${parts.nonce()}" data-address="${page}${language.tag()}#${secret}"></script>
 </body>
 </html>

@@ -22,6 +22,7 @@
   <filter><filter-name>brand-domain</filter-name><filter-class>com.jitrace.app.web.publicpage.BrandDomainFilter</filter-class></filter>
   <filter><filter-name>support</filter-name><filter-class>com.jitrace.app.web.security.SupportAccessFilter</filter-class></filter>
   <filter><filter-name>gate</filter-name><filter-class>com.jitrace.app.web.security.SecurityFilter</filter-class></filter>
+  <filter><filter-name>secret-link</filter-name><filter-class>com.jitrace.app.web.publicpage.SecretLinkFilter</filter-class></filter>
   <filter><filter-name>projection</filter-name><filter-class>com.jitrace.app.web.security.signin.ReadModelCatchUpFilter</filter-class></filter>
   <filter><filter-name>idempotency</filter-name><filter-class>com.jitrace.app.web.security.IdempotencyFilter</filter-class></filter>
   <filter-mapping><filter-name>measures</filter-name><url-pattern>/*</url-pattern></filter-mapping>
@@ -32,6 +33,10 @@
   <filter-mapping>
     <filter-name>gate</filter-name><url-pattern>/*</url-pattern>
     <dispatcher>REQUEST</dispatcher><dispatcher>ERROR</dispatcher>
+  </filter-mapping>
+  <filter-mapping>
+    <filter-name>secret-link</filter-name>
+    <url-pattern>/console/*</url-pattern><url-pattern>/report/*</url-pattern><url-pattern>/supplier-sheet/*</url-pattern>
   </filter-mapping>
   <filter-mapping>
     <filter-name>projection</filter-name>

@@ -8,10 +8,11 @@
   const ask = () => {
     // a new page would lose a product that is being typed
     if (document.hidden || [...document.querySelectorAll('input[type=text], textarea')].some(field => field.value)) return;
-    fetch(followed.dataset.follow, { credentials: 'omit' })
-      .then(answer => (answer.ok ? answer.json() : Promise.reject(new Error(String(answer.status)))))
-      .then(now => {
-        if (`${now.stage} ${now.signed}` !== followed.dataset.was) location.replace(followed.dataset.page);
+    fetch(location.pathname, { method: 'POST', credentials: 'omit', body: new URLSearchParams({ secret: followed.dataset.follow }) })
+      .then(answer => (answer.ok ? answer.text() : Promise.reject(new Error(String(answer.status)))))
+      .then(html => {
+        const now = new DOMParser().parseFromString(html, 'text/html').querySelector('[data-follow]');
+        if (!now || now.dataset.was !== followed.dataset.was) location.reload();
       }, () => { /* the next question may be answered */ });
   };
   if (followed) {

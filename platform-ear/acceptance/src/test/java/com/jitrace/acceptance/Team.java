@@ -109,11 +109,10 @@ public final class Team {
         if (!opened.contains(role)) {
             String invitation = "{\"login\":\"%s\",\"name\":\"%s\",\"roles\":[%s]}"
                     .formatted(login(role, name), role, Objects.requireNonNull(RIGHTS.get(role), role));
-            accept(
-                    role,
-                    client(firstRole)
-                            .done("/api/v1/people/invitations", invitation)
-                            .getString("token"));
+            JsonObject invited = ADMINISTRATOR.equals(RIGHTS.get(role))
+                    ? createInSession(user(firstRole), "/api/v1/people/invitations", invitation)
+                    : client(firstRole).done("/api/v1/people/invitations", invitation);
+            accept(role, invited.getString("token"));
         }
         return login(role, name);
     }
@@ -141,14 +140,19 @@ public final class Team {
     }
 
     private String createKey(String login) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(site.url() + "/api/v1/people/keys"))
+        return createInSession(login, "/api/v1/people/keys", "{\"label\":\"tests\",\"scopes\":[\"ALL\"],\"days\":1}")
+                .getString("key");
+    }
+
+    private JsonObject createInSession(String login, String path, String body) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(site.url() + path))
                 .header("Content-Type", "application/json")
-                .POST(BodyPublishers.ofString("{\"label\":\"tests\",\"scopes\":[\"ALL\"],\"days\":1}"));
+                .POST(BodyPublishers.ofString(body));
         SignInForm.sessionHeaders(site, login, PASSWORD).forEach(request::header);
         try {
             HttpResponse<String> answer = site.send(request);
             assertThat(answer.statusCode()).as(answer.body()).isEqualTo(201);
-            return ((JsonObject) Client.read(answer.body())).getString("key");
+            return (JsonObject) Client.read(answer.body());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

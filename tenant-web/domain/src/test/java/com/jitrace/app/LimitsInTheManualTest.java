@@ -2,6 +2,7 @@ package com.jitrace.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ class LimitsInTheManualTest {
             value = {
                 "docs/trace/transports.md; erased after {goods.transport.TransportTables.TRANSPORT_KEPT} days",
                 "docs/trace/transports.md; up to {goods.transport.WaypointWriter.WAYPOINTS_MAX},",
-                "docs/trace/transports.md; or after {goods.transport.DriverLinkService.VALID_MAX} days",
+                "docs/trace/transports.md; or after {organisation.link.SecretLinkPurpose.DRIVER} days",
                 "docs/operate/security.md; up to {organisation.approval.SoleApprovalService.LABELS_MAX} labels in all",
                 "docs/operate/security.md; {json.JsonInput.DEPTH_MAX} levels, {json.JsonInput.VALUES_MAX} values",
                 "docs/operate/security.md; {table.RowLengthLimitReader.ROW_CHARACTERS_MAX} characters in a row",
@@ -60,7 +61,7 @@ class LimitsInTheManualTest {
                 "docs/operate/single-sign-on.md; has {organisation.signon.IdentityProviderClient.CALLS_MAX} calls",
                 "docs/operate/run.md; | applications | {governance.GovernanceTables.APPLICATION_KEPT} |",
                 "docs/operate/run.md; files of parts | {organisation.job.JobTables.JOB_KEPT} |",
-                "docs/operate/run.md; lists of codes | {goods.code.CodeTables.LINKS_KEPT} after",
+                "docs/operate/run.md; secret links | {organisation.link.SecretLinkTables.KEPT_AFTER_EXPIRY} after",
                 "docs/operate/run.md; refused attempts | {channel.detection.DetectionTables.REFUSED_ATTEMPT_KEPT} |",
                 "docs/operate/run.md; log of webhooks | {exchange.webhook.WebhookTables.WEBHOOK_MESSAGE_KEPT} |",
                 "docs/operate/run.md; without a difference | {goods.despatch.DespatchTables.DESPATCH_KEPT} |",
@@ -94,7 +95,7 @@ class LimitsInTheManualTest {
                 "docs/customise/industry-packs.md; {extension.PackAnswerWording.SECTIONS_MAX} sections, {extension.PackAnswerWording.ROWS_MAX} rows, {extension.PackAnswerWording.CHARACTERS_MAX} characters",
                 "docs/operate/security.md; | password | {organisation.credential.PasswordHasher.LENGTH_MIN} to {organisation.credential.PasswordHasher.LENGTH_MAX} characters",
                 "docs/operate/security.md; | wrong passwords for a name, from a net | {organisation.credential.SignInThrottle.FREE_TRIES} free",
-                "docs/operate/security.md; | invitation | works once, {organisation.account.InvitationService.VALID} days |",
+                "docs/operate/security.md; | invitation | {organisation.link.SecretLinkPurpose.INVITATION} days, once |",
                 "docs/operate/security.md; | API key | up to {organisation.account.ApiKeySettings.VALID_MAX} days, {organisation.account.ApiKeyService.KEYS_MAX} a person |",
                 "docs/operate/security.md; | people in an organisation | {organisation.account.TeamService.PEOPLE_MAX} |",
                 "docs/protect/consumer-page.md; | description | {consumer.report.ProblemReportDescription.DETAILS_CHARACTERS_MAX} characters |",
@@ -151,7 +152,7 @@ class LimitsInTheManualTest {
     private static String value(String type, String name) throws ReflectiveOperationException {
         Field field = Class.forName("com.jitrace.app." + type).getDeclaredField(name);
         field.setAccessible(true);
-        Object value = field.get(null);
+        Object value = field.get(null) instanceof SecretLinkPurpose purpose ? purpose.term() : field.get(null);
         return value instanceof Duration duration
                 ? String.valueOf(duration.toDays())
                 : String.format(Locale.ROOT, "%,d", ((Number) value).longValue());

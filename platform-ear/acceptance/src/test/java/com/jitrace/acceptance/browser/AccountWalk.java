@@ -72,7 +72,7 @@ record AccountWalk(FreshBrand site, Desk admin) {
                 .to(address)
                 .get(number - 1)
                 .replace("=\r\n", "")
-                .replaceAll("(token|code)=3D(?=[\\w-]{43})", "$1=")
+                .replace("confirm=3D", "confirm=")
                 .lines()
                 .filter(line -> line.startsWith(site.url()))
                 .findFirst()

@@ -24,7 +24,7 @@ record DealerListWalk(BrandOffice office) {
         filterGoods(desk);
         Page page = office.go(desk, "partners?q=D-061").page();
         desk.click("renew").shown("dealers-link");
-        assertThat(page.getByTestId("link")).containsText("/console/join.xhtml?token=");
+        assertThat(page.getByTestId("link")).containsText("/console/join.xhtml#");
         endAndHandOn(desk);
         reportASale(desk, goods.code(1));
     }

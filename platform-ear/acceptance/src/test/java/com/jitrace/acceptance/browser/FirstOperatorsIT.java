@@ -73,7 +73,7 @@ class FirstOperatorsIT {
                                     .filter(file -> !links(file).containsKey("op9"))
                                     .isPresent()))
                     .isTrue();
-            String tokenBefore = link(links, "op3").replaceFirst(".*token=", "");
+            String tokenBefore = link(links, "op3").replaceFirst(".*#", "");
             Map<String, String> after = links(again.links().orElseThrow());
             assertThat(after)
                     .as("who has come in needs no link, and a link that is good stays good")

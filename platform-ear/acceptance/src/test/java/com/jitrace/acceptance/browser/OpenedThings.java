@@ -119,8 +119,9 @@ record OpenedThings(SharedSite site) {
                 "/console/help.xhtml",
                 "/console/forgot.xhtml",
                 applied.get("page").getAsString(),
-                "/console/join.xhtml?token=" + invited.get("token").getAsString(),
-                brand.post("/api/v1/password-links/accounts/" + colleague, "{}")
+                "/console/join.xhtml#" + invited.get("token").getAsString(),
+                OrganisationClient.signedIn(site, "brand-admin")
+                        .post("/api/v1/password-links/accounts/" + colleague, "{}")
                         .get("page")
                         .getAsString());
     }

@@ -99,10 +99,8 @@ final class PrintingWalk {
                 .choose("kind", "PRINTER")
                 .fill("places", "Sichuan, 重庆")
                 .click("admit");
-        String token = brand.page()
-                .getByTestId("link")
-                .innerText()
-                .replaceFirst("(?s).*/console/join.xhtml\\?token=(\\S+).*", "$1");
+        String token =
+                brand.page().getByTestId("link").innerText().replaceFirst("(?s).*/console/join.xhtml#(\\S+).*", "$1");
         new OrganisationClient(site, "")
                 .post(
                         "/api/v1/invitations/acceptances",

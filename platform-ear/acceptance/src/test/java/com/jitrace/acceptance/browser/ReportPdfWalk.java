@@ -7,6 +7,8 @@ import com.google.gson.JsonParser;
 import com.jitrace.acceptance.BrandSite;
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.FormData;
+import com.microsoft.playwright.options.RequestOptions;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -54,8 +56,8 @@ final class ReportPdfWalk {
                 .as("how to reach the reader is not on it")
                 .doesNotContain("anna@example.org");
         assertThat(text(pdf).replace(" ", ""))
-                .contains(reader.url().replaceFirst("\\?.*", "").replaceFirst("https?://[^/]+", ""));
-        APIResponse again = reader.request().get(address("en"));
+                .contains(ReportWalk.statusLink(reader).replace("?lang=en", "").replaceFirst("https?://[^/]+", ""));
+        APIResponse again = post(reader, address("en"));
         assertThat(again.headers())
                 .containsEntry("content-type", "application/pdf")
                 .containsEntry("cache-control", "no-store")
@@ -63,11 +65,11 @@ final class ReportPdfWalk {
                 .hasEntrySatisfying(
                         "content-disposition", value -> assertThat(value).startsWith("attachment;"));
         assertThat(again.body()).as("the same report gives the same bytes").isEqualTo(pdf);
-        byte[] chinese = reader.request().get(address("zh-CN")).body();
+        byte[] chinese = post(reader, address("zh-CN")).body();
         Files.write(folder.resolve("evidence-zh-CN.pdf"), chinese);
         assertThat(text(chinese)).contains("举报" + reference + "的材料", "尚未查看", "刚买的");
-        String nobody = address("en").replaceFirst("[0-9a-f]{32}", "0".repeat(32));
-        assertThat(reader.request().get(nobody).status()).isEqualTo(404);
+        String nobody = address("en").replaceFirst("#.*", "#" + "0".repeat(43));
+        assertThat(post(reader, nobody).status()).isEqualTo(404);
         System.out.println("evidence: the paper has " + pdf.length + " bytes in English, " + chinese.length
                 + " in Chinese, the words of the page, and the same bytes when asked again");
     }
@@ -123,8 +125,8 @@ final class ReportPdfWalk {
         HttpResponse<String> taken = tell(reports, "{\"kind\":\"OTHER\",\"shop\":\"Kiosk\",\"region\":\"DE-HH\"}");
         assertThat(taken.statusCode()).as(taken.body()).isEqualTo(201);
         JsonObject kept = JsonParser.parseString(taken.body()).getAsJsonObject();
-        byte[] pdf = reader.request()
-                .get(site.url() + kept.get("evidence").getAsString() + "?lang=en")
+        byte[] pdf = post(
+                        reader, site.url() + kept.get("evidence").getAsString().replace("#", "?lang=en#"))
                 .body();
         assertThat(text(pdf))
                 .contains(
@@ -148,7 +150,16 @@ final class ReportPdfWalk {
     }
 
     private String address(String language) {
-        return reader.url().replaceFirst("\\?.*", "") + "/evidence.pdf?lang=" + language;
+        return ReportWalk.statusLink(reader).replace("/status?lang=en", "/evidence.pdf?lang=" + language);
+    }
+
+    /** Opens a secret link as a program does. */
+    static APIResponse post(Page reader, String link) {
+        int sign = link.indexOf('#');
+        return reader.request()
+                .post(
+                        link.substring(0, sign),
+                        RequestOptions.create().setForm(FormData.create().set("secret", link.substring(sign + 1))));
     }
 
     private OfflineVerifier.Checked verify(String genesis) throws IOException {

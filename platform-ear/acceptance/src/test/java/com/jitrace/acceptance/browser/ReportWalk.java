@@ -40,14 +40,14 @@ final class ReportWalk {
             String headline = reader.getByTestId("headline").innerText();
             String advice = reader.getByTestId("advice").innerText();
             String reference = report(reader);
-            String status = reader.url();
+            String status = statusLink(reader);
             ReportPdfWalk evidence = new ReportPdfWalk(site, reader, reference, headline, advice);
             evidence.isWhatThePageSaid();
             evidence.isCheckedByTheVerifierAlone();
             evidence.aProgramGetsItToo();
             assertThat(plain.cookies()).isEmpty();
             Desk brand = office.brandAt("home");
-            answer(brand, reader, reference);
+            answer(brand, reader, status, reference);
             evidence.keepsTheAnswerAndShowsWhatCame("Thank you. The shop was visited.");
             erase(brand, reader, status, reference);
         }
@@ -85,7 +85,7 @@ final class ReportWalk {
         return reader.getByTestId("reference").innerText();
     }
 
-    private void answer(Desk brand, Page reader, String reference) {
+    private void answer(Desk brand, Page reader, String status, String reference) {
         assertThat(brand.page().getByText("reports of consumers to look at")).isVisible();
         office.brandAt("reports").page().getByText(reference).click();
         assertThat(brand.page().getByTestId("report-kind"))
@@ -97,25 +97,24 @@ final class ReportWalk {
 
         brand.click("close").isRefused("Write an answer before you close the report.");
         brand.click("look").isTold("The consumer sees that you are looking into it.");
-        reader.reload();
+        open(reader, status);
         assertThat(reader.getByTestId("status")).hasText("being looked into");
         brand.page().getByText(reference).click();
         brand.fill("answer", "Thank you. The shop was visited.").click("close").isTold("the contact is erased");
         brand.page().getByText(reference).click();
         assertThat(brand.page().getByTestId("report-contact")).hasText("");
-        reader.reload();
+        open(reader, status);
         assertThat(reader.getByTestId("status")).hasText("closed");
         assertThat(reader.getByTestId("answer")).hasText("Thank you. The shop was visited.");
         assertThat(reader.getByTestId("contact")).hasCount(0);
-        String status = reader.url();
-        String address = status.replaceFirst("[0-9a-f]{32}", "0".repeat(32));
-        assertThat(reader.request().get(address).status())
-                .as("a token that nobody has")
+        assertThat(ReportPdfWalk.post(reader, status.replaceFirst("#.*", "#" + "0".repeat(43)))
+                        .status())
+                .as("a secret that nobody has")
                 .isEqualTo(404);
     }
 
     private void erase(Desk brand, Page reader, String status, String reference) {
-        reader.navigate(status);
+        open(reader, status);
         reader.getByTestId("erasure").click();
         reader.getByTestId("erase").click();
         assertThat(reader.getByTestId("erased")).isVisible();
@@ -133,11 +132,26 @@ final class ReportWalk {
                         .setViewportSize(WIDTH_PIXELS, 640)
                         .setLocale("en"))) {
             Page same = scripted.newPage();
-            same.navigate(page.url());
+            boolean stored = page.getByTestId("step-3").count() > 0;
+            same.navigate(stored ? statusLink(page) : page.url());
+            assertThat(same.getByTestId("item")).isVisible();
+            same.waitForLoadState();
             int wide = ((Number) same.evaluate("() => document.documentElement.scrollWidth")).intValue();
             assertThat(wide).as(name + " scrolls sideways").isLessThanOrEqualTo(WIDTH_PIXELS);
             Desk.shoot(same, "public-" + name);
         }
+    }
+
+    static String statusLink(Page reader) {
+        return reader.url().replaceFirst("/report/.*", "")
+                + reader.getByTestId("status-link").getAttribute("href");
+    }
+
+    /** Without scripts, the link asks to be pasted. */
+    private static void open(Page reader, String link) {
+        reader.navigate(link.replaceFirst("#.*", ""));
+        reader.getByTestId("paste-link").fill(link);
+        reader.getByTestId("open-link").click();
     }
 
     static byte[] picture() throws IOException {

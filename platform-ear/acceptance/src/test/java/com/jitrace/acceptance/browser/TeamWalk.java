@@ -98,7 +98,7 @@ final class TeamWalk {
     }
 
     void confirmPasswordLink() {
-        String link = new OrganisationClient(site, site.apiKey("operator"))
+        String link = OrganisationClient.signedIn(site, "operator")
                 .post("/api/v1/password-links/organisations/" + site.partner().id(), "{}")
                 .get("page")
                 .getAsString();

@@ -1,6 +1,7 @@
 package com.jitrace.app.governance;
 
 import com.jitrace.app.organisation.key.SecretSealer;
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.organisation.mail.MailContent;
 import com.jitrace.app.organisation.mail.MailQueue;
 import com.jitrace.app.organisation.mail.MailRecipient;
@@ -53,6 +54,6 @@ class ApplicantMailSender {
     }
 
     private static MailContent letter(MailRecipient to, String kind, BrandApplication application, String key) {
-        return MailContent.of(to, kind, "/console/application.xhtml?key=" + key, application.reference());
+        return MailContent.of(to, kind, SecretLinkPurpose.APPLICATION.address(key), application.reference());
     }
 }

@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.organisation.account.Invitee;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.link.SecretLinkService;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.table.FieldFault;
@@ -59,8 +60,10 @@ public class ApplicantStatusService {
     private final InvitationService invitationService;
     private final ChainGateway chain;
     private final ApplicantProductService applicantProductService;
-    private final BrandApplicationRepository brandApplicationRepository;
+
     private final ProposalRepository proposalRepository;
+    private final SecretLinkService secretLinkService;
+    private final ApplicationLinkHandler applicationLinkHandler;
 
     @Inject
     ApplicantStatusService(
@@ -70,16 +73,19 @@ public class ApplicantStatusService {
             InvitationService invitationService,
             ChainGateway chain,
             ApplicantProductService applicantProductService,
-            BrandApplicationRepository brandApplicationRepository,
-            ProposalRepository proposalRepository) {
+            ProposalRepository proposalRepository,
+            SecretLinkService secretLinkService,
+            ApplicationLinkHandler applicationLinkHandler) {
         this.applicantProductService = applicantProductService;
         this.databases = databases;
         this.applicantDomainValidator = applicantDomainValidator;
         this.accountService = accountService;
         this.invitationService = invitationService;
         this.chain = chain;
-        this.brandApplicationRepository = brandApplicationRepository;
+
         this.proposalRepository = proposalRepository;
+        this.secretLinkService = secretLinkService;
+        this.applicationLinkHandler = applicationLinkHandler;
     }
 
     /** The application with this key; empty when there is none. */
@@ -173,6 +179,6 @@ public class ApplicantStatusService {
     }
 
     private Optional<BrandApplication> find(String key) {
-        return databases.inControlTransaction(() -> brandApplicationRepository.findByKey(key));
+        return databases.inControlTransaction(() -> secretLinkService.open(key, applicationLinkHandler));
     }
 }

@@ -41,7 +41,7 @@ public class BrandApplication {
     private long provedAt;
     private long checkedAt;
     private long createdAt;
-    private @Nullable String keyHash;
+
     private @Nullable String proposalId;
     private String network = "";
     private String partnerId = "";
@@ -67,12 +67,6 @@ public class BrandApplication {
         this.state = State.OPEN;
         this.createdAt = createdAt;
         this.termFrom = createdAt;
-    }
-
-    /** Sets the key with which the applicant can follow the application; only its SHA-256 is stored. */
-    BrandApplication followedBy(String hashOfKey) {
-        keyHash = hashOfKey;
-        return this;
     }
 
     BrandApplication by(Optional<OrganisationId> partner) {

@@ -1,9 +1,7 @@
 package com.jitrace.app.governance;
 
-import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.RestoredControlLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.Dependent;
@@ -14,7 +12,7 @@ import org.hibernate.Session;
 
 /** The applications to join the platform, in the control database. */
 @Dependent
-class BrandApplicationRepository implements RestoredControlLinkOwner {
+class BrandApplicationRepository {
 
     private final Session session;
 
@@ -85,20 +83,13 @@ class BrandApplicationRepository implements RestoredControlLinkOwner {
                 .texts(session);
     }
 
-    Optional<BrandApplication> findByKey(String key) {
-        return session.createQuery("from BrandApplication a where a.keyHash = :hash", BrandApplication.class)
-                .setParameter("hash", SecretTokens.sha256(key))
-                .uniqueResultOptional();
-    }
-
-    @Override
-    public void endAfterRestore(OrganisationId organisation, long now) {
-        // an application's link opens the first account again if the restore has left none enabled
-        Sql.of(
-                        "UPDATE application SET key_hash = NULL WHERE EXISTS (SELECT 1 FROM account WHERE organisation_id = ?)"
+    /** The applications that led to this organisation, if it has an account. */
+    List<String> idsIfStaffed(OrganisationId organisation) {
+        return Sql.of(
+                        "SELECT id FROM application WHERE EXISTS (SELECT 1 FROM account WHERE organisation_id = ?)"
                                 + " AND proposal_id IN (SELECT id FROM proposal WHERE kind = 'BRAND' AND content LIKE ?)",
                         organisation.value(),
                         Sql.containing("\"organisation\":\"" + organisation.value()))
-                .execute(session);
+                .texts(session);
     }
 }

@@ -5,7 +5,9 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
-import com.jitrace.app.organisation.credential.SecretTokens;
+import com.jitrace.app.organisation.link.NewSecretLink;
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
+import com.jitrace.app.organisation.link.SecretLinkService;
 import com.jitrace.app.organisation.mail.MailRecipient;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -63,6 +65,7 @@ public class BrandApplicationService {
     private final TeamService teamService;
     private final CurrentUser user;
     private final BrandApplicationRepository brandApplicationRepository;
+    private final SecretLinkService secretLinkService;
 
     @Inject
     BrandApplicationService(
@@ -73,7 +76,8 @@ public class BrandApplicationService {
             RandomGenerator chance,
             TeamService teamService,
             CurrentUser user,
-            BrandApplicationRepository brandApplicationRepository) {
+            BrandApplicationRepository brandApplicationRepository,
+            SecretLinkService secretLinkService) {
         this.user = user;
         this.teamService = teamService;
         this.databases = databases;
@@ -82,6 +86,7 @@ public class BrandApplicationService {
         this.clock = clock;
         this.chance = chance;
         this.brandApplicationRepository = brandApplicationRepository;
+        this.secretLinkService = secretLinkService;
     }
 
     /**
@@ -149,7 +154,7 @@ public class BrandApplicationService {
         for (int i = 0; i < REFERENCE_LENGTH; i++) {
             reference.append(REFERENCE_SIGNS.charAt(chance.nextInt(REFERENCE_SIGNS.length())));
         }
-        String key = SecretTokens.random(chance);
+
         return databases.inControlTransaction(() -> {
             Optional<String> refusal = to.flatMap(recipient -> applicantMailSender.refusal(recipient));
             if (refusal.isPresent()) {
@@ -161,9 +166,12 @@ public class BrandApplicationService {
             String id = OrganisationId.random(chance).value();
             BrandApplication application = new BrandApplication(id, reference.toString(), token, wish, clock.millis())
                     .from(RequestOrigin.current().net())
-                    .by(partner)
-                    .followedBy(SecretTokens.sha256(key));
+                    .by(partner);
             brandApplicationRepository.insert(application);
+            String key = secretLinkService
+                    .issue(new NewSecretLink(SecretLinkPurpose.APPLICATION, id))
+                    .secret()
+                    .reveal();
             to.ifPresent(recipient -> applicantMailSender.received(application, key, recipient));
             return new Applied(reference.toString(), token, key);
         });

@@ -25,7 +25,6 @@ import org.hibernate.Session;
 record TableExportQueries(Session session, Databases databases, OrganisationId organisation, ExportZip zip) {
     private static final Set<String> COLUMNS_LEFT_OUT = Set.of(
             "wrapped_key",
-            "token_hash",
             "browser_hash",
             "signed_batch",
             "commit_key",

@@ -1,7 +1,7 @@
 package com.jitrace.app.restore;
 
 import com.jitrace.app.consumer.campaign.VoucherService;
-import com.jitrace.app.goods.transport.TransportRepository;
+import com.jitrace.app.organisation.link.SecretLinkService;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.RestoredControlLinkOwner;
@@ -17,30 +17,33 @@ import java.util.List;
 class RestoredSessionAndLinkRevoker {
     private final List<RestoredControlLinkOwner> controlLinks;
     private final List<RestoredLinkOwner> ownLinks;
-    private final TransportRepository transportRepository;
+
     private final PartnershipRepository partnershipRepository;
     private final VoucherService voucherService;
+    private final SecretLinkService secretLinkService;
 
     @Inject
     RestoredSessionAndLinkRevoker(
             @Any Instance<RestoredControlLinkOwner> controlLinks,
             @Any Instance<RestoredLinkOwner> ownLinks,
-            TransportRepository transportRepository,
             PartnershipRepository partnershipRepository,
-            VoucherService voucherService) {
+            VoucherService voucherService,
+            SecretLinkService secretLinkService) {
         this.voucherService = voucherService;
         this.controlLinks = controlLinks.stream().toList();
         this.ownLinks = ownLinks.stream().toList();
-        this.transportRepository = transportRepository;
+
         this.partnershipRepository = partnershipRepository;
+        this.secretLinkService = secretLinkService;
     }
 
     void inControlDatabase(OrganisationId organisation, long now) {
+        secretLinkService.endAfterRestore(organisation);
         controlLinks.forEach(links -> links.endAfterRestore(organisation, now));
     }
 
     void inOwnDatabase(long now) {
-        transportRepository.endAllLinks();
+        secretLinkService.endAfterRestore();
         partnershipRepository.setReadsCodes(partnershipRepository.codeReaders(), false);
         ownLinks.forEach(links -> links.endAfterRestore(now));
         voucherService.discardUnused(now);

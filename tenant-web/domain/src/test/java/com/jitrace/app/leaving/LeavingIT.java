@@ -123,7 +123,7 @@ class LeavingIT {
     void eachTableIsExportedOrLeftOutOnPurpose() {
         List<String> tables =
                 databases.of(TestOrganisation.brand(APPLICATION, "Tabled").id(), Sql.of("SHOW TABLES")::texts);
-        String secrets = "organisation_key|party_key|serial_key|code_link|webhook.*|idempotency|owner_.*";
+        String secrets = "organisation_key|party_key|serial_key|secret_link|webhook.*|idempotency|owner_.*";
         String asFiles = "picture|media_part|serial_block";
         String derived = "epcis_(counter|term|entry|capture|fault|hold|movement|pending|step|submission|subscription)|"
                 + "rm_.*|code_tree|serial_(index|tree)|picture_small|receiving_gate_count|security_head|supply_link|media_space";

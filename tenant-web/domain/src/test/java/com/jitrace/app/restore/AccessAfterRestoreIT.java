@@ -168,8 +168,8 @@ class AccessAfterRestoreIT extends RestoreFixture {
         SignedInUser clerk = colleague("clerk", Role.CLERK);
         String key = key(clerk, "till");
         String invitation = TestPeople.invite(admin, "invited@" + brand.id(), Role.CLERK);
-        String password = ((PasswordResetService.Link) asAdmin(
-                        () -> APPLICATION.the(PasswordResetService.class).helpColleague(clerk.accountId())))
+        String password = ((PasswordResetService.Link) TestPeople.inNewSession(
+                        admin, () -> APPLICATION.the(PasswordResetService.class).helpColleague(clerk.accountId())))
                 .token();
         String codes = linkToCodes();
         asAdmin(() -> APPLICATION.the(SupportGrantService.class).grant(1));
@@ -234,10 +234,9 @@ class AccessAfterRestoreIT extends RestoreFixture {
                 .contains("former@");
 
         assertThat(signsIn(former)).isFalse();
-        PasswordResetService.Link link = (PasswordResetService.Link) TestOrganisation.operator(APPLICATION)
-                .as(
-                        Role.OPERATOR,
-                        () -> APPLICATION.the(PasswordResetService.class).helpLastAdministrator(brand.id()));
+        PasswordResetService.Link link = (PasswordResetService.Link) TestPeople.inNewSession(
+                TestOrganisation.operator(APPLICATION).person(Role.OPERATOR),
+                () -> APPLICATION.the(PasswordResetService.class).helpLastAdministrator(brand.id()));
         APPLICATION.the(PasswordLinkService.class).choose(link.token(), TestPeople.PASSWORD);
         assertThat(signsIn(former)).isTrue();
     }

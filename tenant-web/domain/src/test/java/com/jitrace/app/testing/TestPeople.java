@@ -5,10 +5,14 @@ import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
+import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.notification.UserNotificationReader;
 import com.jitrace.app.organisation.session.RequestOrigin;
+import com.jitrace.app.organisation.session.UserSessionStore;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
 
 /** Colleagues who came in by invitation, and requests from other addresses. */
 public final class TestPeople {
@@ -31,6 +35,34 @@ public final class TestPeople {
 
     public static SignedInUser colleague(SignedInUser of, String login, Role role) {
         return join(invite(of, login, role));
+    }
+
+    /** Returns the hash by which the session is kept. */
+    public static String newSession(SignedInUser who) {
+        String hash = SecretTokens.sha256(UUID.randomUUID().toString());
+        int version = APPLICATION
+                .the(AccountService.class)
+                .standing(who.accountId())
+                .orElseThrow()
+                .version();
+        APPLICATION
+                .the(UserSessionStore.class)
+                .keep(
+                        hash,
+                        new UserSessionStore.Kept(
+                                who.accountId(), version, APPLICATION.clock().millis()));
+        return hash;
+    }
+
+    /** Works as a person who has just signed in. */
+    public static <T> T inNewSession(SignedInUser who, Supplier<T> work) {
+        return inSession(who, newSession(who), work);
+    }
+
+    public static <T> T inSession(SignedInUser who, String session, Supplier<T> work) {
+        try (RequestOrigin.Visit visit = new RequestOrigin("", session, false, "").enter()) {
+            return APPLICATION.as(who, work);
+        }
     }
 
     public static AccountService.SignIn signInFrom(String address, String login, String password) {

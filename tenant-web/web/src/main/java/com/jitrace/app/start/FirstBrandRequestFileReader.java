@@ -1,6 +1,7 @@
 package com.jitrace.app.start;
 
 import com.jitrace.app.governance.customer.FirstBrandAdmissionService;
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.inject.Inject;
@@ -61,7 +62,7 @@ class FirstBrandRequestFileReader {
                     Long.parseLong(lines.get(3)),
                     Long.parseLong(lines.get(4))))) {
                 case FirstBrandAdmissionService.Admitted admitted ->
-                    List.of("admitted", settings.baseUrl() + OperatorInvitationFile.JOIN + admitted.token());
+                    List.of("admitted", settings.baseUrl() + SecretLinkPurpose.INVITATION.address(admitted.token()));
                 case FirstBrandAdmissionService.NotAdmitted not -> List.of("refused", not.reason());
             };
         } catch (IOException | RuntimeException e) {

@@ -1,6 +1,7 @@
 package com.jitrace.app.start;
 
 import com.jitrace.app.governance.OperatorInvitationService;
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
@@ -11,12 +12,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,8 +29,8 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class OperatorInvitationFile {
     private static final Logger LOG = Logger.getLogger(OperatorInvitationFile.class.getName());
-    static final String JOIN = "/console/join.xhtml?token=";
-    private static final String PASSWORD = "/console/password.xhtml?token=";
+
+    private static final Pattern LINE = Pattern.compile("(\\S+) \\S+[#=](\\S+)\\s*");
 
     private final OperatorInvitationService operatorInvitationService;
     private final ApplicationSettings settings;
@@ -44,18 +46,18 @@ public class OperatorInvitationFile {
         Path file = settings.home().resolve("operators/invitations.txt");
         try {
             List<String> before = Files.exists(file) ? Files.readAllLines(file) : List.of();
-            Map<String, String> joining =
-                    operatorInvitationService.tokens(settings.operatorName(), tokens(before, JOIN));
+            Map<String, String> joining = operatorInvitationService.tokens(settings.operatorName(), tokens(before));
             Set<String> asked = before.stream()
                     .map(String::strip)
                     .filter(line -> !line.isEmpty() && !line.contains(" ") && !joining.containsKey(line))
                     .collect(Collectors.toSet());
-            Map<String, String> forgotten = operatorInvitationService.passwordTokens(asked, tokens(before, PASSWORD));
+            Map<String, String> forgotten = operatorInvitationService.passwordTokens(asked, tokens(before));
             asked.stream()
                     .filter(login -> !forgotten.containsKey(login))
                     .forEach(login -> LOG.log(
                             Level.WARNING, "{1} names {0}, who is not an active operator", new Object[] {login, file}));
-            List<String> lines = Stream.concat(lines(joining, JOIN), lines(forgotten, PASSWORD))
+            List<String> lines = Stream.concat(
+                            lines(joining, SecretLinkPurpose.INVITATION), lines(forgotten, SecretLinkPurpose.PASSWORD))
                     .toList();
             if (lines.isEmpty()) {
                 Files.deleteIfExists(file);
@@ -68,20 +70,17 @@ public class OperatorInvitationFile {
         }
     }
 
-    private Stream<String> lines(Map<String, String> tokens, String path) {
-        return tokens.entrySet().stream().map(one -> one.getKey() + " " + settings.baseUrl() + path + one.getValue());
+    private Stream<String> lines(Map<String, String> tokens, SecretLinkPurpose purpose) {
+        return tokens.entrySet().stream()
+                .map(one -> one.getKey() + " " + settings.baseUrl() + purpose.address(one.getValue()));
     }
 
-    private static Map<String, String> tokens(List<String> lines, String path) {
-        Map<String, String> tokens = new HashMap<>();
-        for (String line : lines) {
-            int login = line.indexOf(' ');
-            int token = line.indexOf(path);
-            if (login > 0 && token > login) {
-                tokens.put(line.substring(0, login), line.substring(token + path.length()));
-            }
-        }
-        return tokens;
+    /** By sign-in name. Each line ends with its secret, which opens nothing for another purpose. */
+    private static Map<String, String> tokens(List<String> lines) {
+        return lines.stream()
+                .map(LINE::matcher)
+                .filter(Matcher::matches)
+                .collect(Collectors.toMap(line -> line.group(1), line -> line.group(2), (earlier, later) -> later));
     }
 
     static void replace(Path file, List<String> lines) throws IOException {

@@ -16,7 +16,6 @@ public class ProblemReport {
     @Id
     private String id;
 
-    private String tokenHash;
     private String reference;
     private String gtin;
     private String serial;
@@ -53,7 +52,7 @@ public class ProblemReport {
 
     ProblemReport(Names names, Subject subject, ProblemReportDescription words, long now) {
         this.id = names.id();
-        this.tokenHash = names.tokenHash();
+
         this.reference = names.reference();
         this.gtin = subject.gtin();
         this.serial = subject.serial();
@@ -74,10 +73,9 @@ public class ProblemReport {
      * The identifiers of a report.
      *
      * @param id 32 hex digits, random
-     * @param tokenHash SHA-256 of the consumer's token
      * @param reference ten characters by which people refer to the report
      */
-    record Names(String id, String tokenHash, String reference) {}
+    record Names(String id, String reference) {}
 
     /**
      * The code that the report is about.
@@ -184,9 +182,5 @@ public class ProblemReport {
     /** Milliseconds since 1970, UTC. */
     public long changedAt() {
         return changedAt;
-    }
-
-    String tokenHash() {
-        return tokenHash;
     }
 }

@@ -130,12 +130,6 @@ public class ProblemReportRepository {
                         .list());
     }
 
-    Optional<ProblemReport> findByToken(String token) {
-        return session.createQuery("from ProblemReport r where r.tokenHash = :hash", ProblemReport.class)
-                .setParameter("hash", ProblemReportService.hash(token))
-                .uniqueResultOptional();
-    }
-
     public Optional<ProblemReport> find(String id) {
         return Optional.ofNullable(session.find(ProblemReport.class, Sql.ascii(id)));
     }

@@ -4,6 +4,9 @@ import com.jitrace.app.consumer.scananalysis.SourceNetwork;
 import com.jitrace.app.goods.media.ReencodedPhoto;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.key.Keyring;
+import com.jitrace.app.organisation.link.NewSecretLink;
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
+import com.jitrace.app.organisation.link.SecretLinkService;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.merkle.Hash;
@@ -11,7 +14,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -34,7 +36,6 @@ public class ProblemReportService {
     /** Of one organisation. Beyond it a report is taken with its words alone. */
     static final long STORED_BYTES_MAX = 2L << 30;
 
-    private static final int SECRET_BYTES = 16;
     private static final String REFERENCE_SIGNS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
     private static final int REFERENCE_LENGTH = 10;
 
@@ -43,7 +44,7 @@ public class ProblemReportService {
     /**
      * The report is stored.
      *
-     * @param token 32 hex digits, with which the consumer can read the report's status
+     * @param token the secret of the link with which the consumer can read the report's status
      */
     public record Reported(String reference, String token) implements Outcome {}
 
@@ -64,6 +65,8 @@ public class ProblemReportService {
     private final Keyring keyring;
     private final RandomGenerator random;
     private final ProblemReportRepository problemReportRepository;
+    private final SecretLinkService secretLinkService;
+    private final ProblemReportLinkHandler problemReportLinkHandler;
 
     @Inject
     ProblemReportService(
@@ -72,13 +75,17 @@ public class ProblemReportService {
             EventPublisher eventPublisher,
             Keyring keyring,
             RandomGenerator random,
-            ProblemReportRepository problemReportRepository) {
+            ProblemReportRepository problemReportRepository,
+            SecretLinkService secretLinkService,
+            ProblemReportLinkHandler problemReportLinkHandler) {
         this.keyring = keyring;
         this.unitOfWork = unitOfWork;
         this.problemReportRecipientFinder = problemReportRecipientFinder;
         this.eventPublisher = eventPublisher;
         this.random = random;
         this.problemReportRepository = problemReportRepository;
+        this.secretLinkService = secretLinkService;
+        this.problemReportLinkHandler = problemReportLinkHandler;
     }
 
     /**
@@ -112,18 +119,22 @@ public class ProblemReportService {
         if (photos.size() < uploads.size()) {
             return new NotReported(List.of("report.photo-bad"));
         }
-        String token = secret();
+
         ProblemReport report = new ProblemReport(
-                new ProblemReport.Names(secret(), hash(token), reference()), subject, words, unitOfWork.now());
+                new ProblemReport.Names(unitOfWork.newId(), reference()), subject, words, unitOfWork.now());
         brand.ifPresent(
                 known -> known.item().ifPresentOrElse(report::concern, () -> report.concernProduct(known.productId())));
-        return unitOfWork
-                .inDatabaseOf(reader.orElseThrow(), () -> {
-                    report.comeFrom(SourceNetwork.ofCaller().hash(keyring.derived(reader.orElseThrow())));
-                    return keep(report, photos, answered);
-                })
-                .<Outcome>map(code -> new NotReported(List.of(code)))
-                .orElseGet(() -> new Reported(report.reference(), token));
+        return unitOfWork.inDatabaseOf(reader.orElseThrow(), () -> {
+            report.comeFrom(SourceNetwork.ofCaller().hash(keyring.derived(reader.orElseThrow())));
+            return keep(report, photos, answered)
+                    .<Outcome>map(code -> new NotReported(List.of(code)))
+                    .orElseGet(() -> new Reported(
+                            report.reference(),
+                            secretLinkService
+                                    .issue(new NewSecretLink(SecretLinkPurpose.PROBLEM_REPORT, report.id()))
+                                    .secret()
+                                    .reveal()));
+        });
     }
 
     /** Reports that a label links to this foreign host, unless such a report is open. Returns whether the brand has one now. */
@@ -173,8 +184,7 @@ public class ProblemReportService {
 
     /** The report with this token about this code. */
     public Optional<ProblemReport> find(ProblemReport.Subject subject, String token) {
-        return keeper(subject, token)
-                .flatMap(id -> unitOfWork.inDatabaseOf(id, () -> problemReportRepository.findByToken(token)));
+        return keeper(subject, token).flatMap(id -> unitOfWork.inDatabaseOf(id, () -> open(token)));
     }
 
     /** The same with its photos and the verdict of that time. */
@@ -182,8 +192,7 @@ public class ProblemReportService {
         return keeper(subject, token)
                 .flatMap(id -> unitOfWork.inDatabaseOf(
                         id,
-                        () -> problemReportRepository
-                                .findByToken(token)
+                        () -> open(token)
                                 .filter(report -> !report.isErased())
                                 .map(report -> problemReportRepository.fileOf(report))));
     }
@@ -196,9 +205,8 @@ public class ProblemReportService {
         }
         return keeper(subject, token)
                 .map(id -> unitOfWork.inDatabaseOf(id, () -> {
-                    Optional<ProblemReport> report = problemReportRepository
-                            .findByToken(token)
-                            .filter(one -> one.status() != ProblemReportStatus.CLOSED && !one.isErased());
+                    Optional<ProblemReport> report =
+                            open(token).filter(one -> one.status() != ProblemReportStatus.CLOSED && !one.isErased());
                     report.ifPresent(one -> one.reach(tidy));
                     return report.isPresent();
                 }))
@@ -209,8 +217,8 @@ public class ProblemReportService {
     public boolean erase(ProblemReport.Subject subject, String token) {
         return keeper(subject, token)
                 .map(id -> unitOfWork.inDatabaseOf(id, () -> {
-                    List<String> ids = problemReportRepository.findByToken(token).map(ProblemReport::id).stream()
-                            .toList();
+                    List<String> ids =
+                            open(token).map(ProblemReport::id).stream().toList();
                     problemReportRepository
                             .erase(ids, unitOfWork.now())
                             .ifPresent(closed -> eventPublisher.publish(closed));
@@ -224,15 +232,13 @@ public class ProblemReportService {
         return problemReportRecipientFinder
                 .brand(subject)
                 .map(ProblemReportRecipientFinder.Brand::id)
-                .filter(brand -> unitOfWork.inDatabaseOf(
-                        brand, () -> problemReportRepository.findByToken(token).isPresent()))
+                .filter(brand ->
+                        unitOfWork.inDatabaseOf(brand, () -> open(token).isPresent()))
                 .or(problemReportRecipientFinder::operators);
     }
 
-    private String secret() {
-        byte[] bytes = new byte[SECRET_BYTES];
-        random.nextBytes(bytes);
-        return HexFormat.of().formatHex(bytes);
+    private Optional<ProblemReport> open(String token) {
+        return secretLinkService.open(token, problemReportLinkHandler);
     }
 
     private String reference() {
@@ -241,9 +247,5 @@ public class ProblemReportService {
             reference.append(REFERENCE_SIGNS.charAt(random.nextInt(REFERENCE_SIGNS.length())));
         }
         return reference.toString();
-    }
-
-    static String hash(String token) {
-        return Hash.over(token.getBytes(StandardCharsets.US_ASCII)).hex();
     }
 }

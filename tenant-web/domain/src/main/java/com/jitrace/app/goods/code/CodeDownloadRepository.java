@@ -1,41 +1,20 @@
 package com.jitrace.app.goods.code;
 
-import com.jitrace.app.organisation.persistence.RowLocks;
-import com.jitrace.app.organisation.tenancy.RestoredLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
-import java.util.Optional;
 import org.hibernate.Session;
 
-/** Reads and writes the tables {@code code_download}, {@code code_link} and {@code code_read} in the open database. */
+/** Reads and writes the tables {@code code_download} and {@code code_read} in the open database. */
 @Dependent
-public class CodeDownloadRepository implements RestoredLinkOwner {
+public class CodeDownloadRepository {
 
     private final Session session;
 
     @Inject
     CodeDownloadRepository(Session session) {
         this.session = session;
-    }
-
-    long countLinks(String job) {
-        return session.createQuery("select count(l) from CodeDownloadLink l where l.jobId = :job", Long.class)
-                .setParameter("job", job)
-                .getSingleResult();
-    }
-
-    void insert(CodeDownloadLink codeLink) {
-        session.persist(codeLink);
-    }
-
-    Optional<CodeDownloadLink> findCodeLink(String id) {
-        return Optional.ofNullable(session.find(CodeDownloadLink.class, id));
-    }
-
-    Optional<CodeDownloadLink> lockCodeLink(String id) {
-        return RowLocks.lock(session, CodeDownloadLink.class, id);
     }
 
     public void insert(CodeDownload codeDownload) {
@@ -65,10 +44,5 @@ public class CodeDownloadRepository implements RestoredLinkOwner {
                         purpose.name(),
                         ref)
                 .number(session);
-    }
-
-    @Override
-    public void endAfterRestore(long now) {
-        Sql.of("UPDATE code_link SET used_at = ? WHERE used_at = 0", now).execute(session);
     }
 }

@@ -9,7 +9,6 @@ import java.util.List;
 /** Declares the tables that this package owns. */
 @Dependent
 class CodeTables implements TableOwner {
-    private static final Duration LINKS_KEPT = Duration.ofDays(30);
 
     private static final Duration COUNTS_KEPT = Duration.ofDays(2);
 
@@ -18,10 +17,6 @@ class CodeTables implements TableOwner {
         return List.of(
                 DatabaseTable.ofOrganisation("code_batch").exported().versioned(),
                 DatabaseTable.ofOrganisation("code_download").exported(),
-                DatabaseTable.ofOrganisation("code_link")
-                        .withKey("token_hash")
-                        // Expired links are kept longer than the lists, whose links are counted.
-                        .deletedAfter(LINKS_KEPT, "expires_at"),
                 DatabaseTable.ofOrganisation("code_quota"),
                 DatabaseTable.ofOrganisation("code_read")
                         .withKey("day_start", "reader", "purpose", "ref")

@@ -42,8 +42,7 @@ public record Transport(
         int lastAccuracy,
         int jumpKm,
         int receiptKm,
-        String linkParty,
-        long linkUntil,
+
         String openedBy) {
     /** Long enough for a ship. */
     static final Duration OPEN_MAX = Duration.ofDays(90);

@@ -3,8 +3,6 @@ package com.jitrace.app.goods.transport;
 import static com.jitrace.app.organisation.persistence.ZeroAsNullMillisConverter.millis;
 import static java.util.Objects.requireNonNullElse;
 
-import com.jitrace.app.organisation.credential.SecretTokens;
-import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.persistence.EmptyAsNullConverter;
 import com.jitrace.app.organisation.persistence.EpochMillisConverter;
 import com.jitrace.app.organisation.persistence.ZeroAsNullMillisConverter;
@@ -17,7 +15,6 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.hibernate.annotations.DynamicUpdate;
 import org.jspecify.annotations.Nullable;
@@ -107,25 +104,6 @@ public class TransportEntity {
     @Convert(converter = EmptyAsNullConverter.class)
     private @Nullable String lastLeg;
 
-    /** Of the driver's link. */
-    @Convert(converter = EmptyAsNullConverter.class)
-    private @Nullable String tokenHash;
-
-    @Convert(converter = EmptyAsNullConverter.class)
-    private @Nullable String linkParty;
-
-    @Convert(converter = ZeroAsNullMillisConverter.class)
-    private @Nullable Instant linkUntil;
-
-    /** With the next two, the {@link AccessGrantor} of the driver's link. */
-    @Convert(converter = EmptyAsNullConverter.class)
-    private @Nullable String accountId;
-
-    private int generation;
-
-    @Convert(converter = EmptyAsNullConverter.class)
-    private @Nullable String keyLine;
-
     @SuppressWarnings("NullAway.Init")
     protected TransportEntity() {}
 
@@ -154,33 +132,15 @@ public class TransportEntity {
         forwardBy(forwarding);
     }
 
-    /** A link that the former forwarder gave out ends. */
     void forwardBy(ForwarderDetails wanted) {
-        String partner = emptyAsNull(wanted.partner());
-        if (Objects.equals(linkParty, forwarder) && !Objects.equals(forwarder, partner)) {
-            linkUntil = null;
-        }
-        forwarder = partner;
+        forwarder = emptyAsNull(wanted.partner());
         forwarderName = emptyAsNull(wanted.name());
         trackingNumber = emptyAsNull(wanted.trackingNumber());
         byAir = wanted.byAir();
     }
 
-    /** Replaces the earlier link. */
-    void giveLink(String token, String party, Instant until, AccessGrantor maker) {
-        tokenHash = SecretTokens.sha256(token);
-        linkParty = emptyAsNull(party);
-        linkUntil = until;
-        accountId = emptyAsNull(maker.accountId());
-        generation = maker.generation();
-        keyLine = emptyAsNull(maker.keyLine());
-    }
-
-    boolean takesPointsByLink(String token, Instant now) {
-        return SecretTokens.sha256(token).equals(tokenHash)
-                && linkUntil != null
-                && linkUntil.isAfter(now)
-                && endsAt.plus(Transport.LATE_POINTS_WITHIN).isAfter(now);
+    boolean takesPointsByLink(Instant now) {
+        return endsAt.plus(Transport.LATE_POINTS_WITHIN).isAfter(now);
     }
 
     /**
@@ -275,8 +235,6 @@ public class TransportEntity {
                 lastAccuracy,
                 jumpKm,
                 receiptKm,
-                requireNonNullElse(linkParty, ""),
-                millis(linkUntil),
                 requireNonNullElse(openedBy, ""));
     }
 

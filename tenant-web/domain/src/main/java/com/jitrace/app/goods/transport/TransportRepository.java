@@ -1,7 +1,5 @@
 package com.jitrace.app.goods.transport;
 
-import com.jitrace.app.organisation.grantor.AccessGrantor;
-import com.jitrace.app.organisation.grantor.AccessGrantorColumnQueries;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
@@ -40,20 +38,6 @@ public interface TransportRepository {
 
     default List<Transport> where(Sql rest) {
         return Sql.of("SELECT * FROM transport WHERE ?", rest).list(session(), Transport.class);
-    }
-
-    /** Empty without a link that lasts beyond this time. */
-    default Optional<AccessGrantor> linkMaker(String id, long now) {
-        return Sql.of(
-                        "SELECT " + AccessGrantorColumnQueries.COLUMNS
-                                + " FROM transport WHERE id = ? AND link_until > ?",
-                        id,
-                        now)
-                .first(session(), AccessGrantorColumnQueries::read);
-    }
-
-    default void endAllLinks() {
-        Sql.of("UPDATE transport SET link_until = 0 WHERE link_until > 0").execute(session());
     }
 
     default long nextDueAt() {

@@ -36,6 +36,7 @@ public class TransportService {
     private final SecurityLog log;
     private final TransportRepository transportRepository;
     private final TransportedGoodsRepository transportedGoodsRepository;
+    private final DriverLinkService driverLinkService;
 
     @Inject
     TransportService(
@@ -46,7 +47,8 @@ public class TransportService {
             EventPublisher eventPublisher,
             SecurityLog log,
             TransportRepository transportRepository,
-            TransportedGoodsRepository transportedGoodsRepository) {
+            TransportedGoodsRepository transportedGoodsRepository,
+            DriverLinkService driverLinkService) {
         this.transportedGoodsRepository = transportedGoodsRepository;
         this.log = log;
         this.unitOfWork = unitOfWork;
@@ -55,6 +57,7 @@ public class TransportService {
         this.partnerLookup = partnerLookup;
         this.eventPublisher = eventPublisher;
         this.transportRepository = transportRepository;
+        this.driverLinkService = driverLinkService;
     }
 
     /** Newest first. */
@@ -130,6 +133,9 @@ public class TransportService {
             Transport before = locked.snapshot();
             // the opener may have changed it meanwhile
             requireRight(found, before, wanted);
+            if (!before.forwarder().equals(wanted.partner())) {
+                driverLinkService.endLinkOf(before.forwarder(), id);
+            }
             locked.forwardBy(wanted);
             changes(id, before.forwarding(), wanted)
                     .forEach(change -> log.recordAtBrand(

@@ -3,9 +3,6 @@ package com.jitrace.app.goods.transport;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.goods.selection.ItemSet;
-import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.grantor.AccessGrantor;
-import com.jitrace.app.organisation.grantor.AccessGrantorValidityQueries;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.partner.PartnershipService;
@@ -18,7 +15,6 @@ import jakarta.inject.Inject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
@@ -26,14 +22,12 @@ import org.hibernate.Session;
 @ApplicationScoped
 public class VisibleTransportQueries {
     private static final int BRANDS_CACHED_MAX = 20_000;
-    private static final Set<Role> LINK_MAKERS =
-            Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER);
 
     private final Cache<String, OrganisationId> brands =
             Caffeine.newBuilder().maximumSize(BRANDS_CACHED_MAX).build();
     private final UnitOfWork unitOfWork;
     private final PartnershipService partnershipService;
-    private final AccessGrantorValidityQueries accessGrantorValidityQueries;
+
     private final Session session;
     private final TransportRepository transportRepository;
 
@@ -41,10 +35,9 @@ public class VisibleTransportQueries {
     VisibleTransportQueries(
             UnitOfWork unitOfWork,
             PartnershipService partnershipService,
-            AccessGrantorValidityQueries accessGrantorValidityQueries,
             Session session,
             TransportRepository transportRepository) {
-        this.accessGrantorValidityQueries = accessGrantorValidityQueries;
+
         this.unitOfWork = unitOfWork;
         this.partnershipService = partnershipService;
         this.session = session;
@@ -169,19 +162,6 @@ public class VisibleTransportQueries {
                                 .first(session, row -> new OrganisationId(row.getString("brand_id")))));
         found.ifPresent(brand -> brands.put(id, brand));
         return found;
-    }
-
-    /** The signed-in account, as a driver's link stores it. */
-    AccessGrantor linkMaker() {
-        return accessGrantorValidityQueries.ofLink(unitOfWork.user());
-    }
-
-    /** Whether the transport has a driver's link that has not expired, and whose account still has the right to make one. */
-    boolean hasLink(OrganisationId brand, String id) {
-        return unitOfWork
-                .readDatabaseOf(brand, () -> transportRepository.linkMaker(id, unitOfWork.now()))
-                .filter(maker -> accessGrantorValidityQueries.holdsLink(maker, LINK_MAKERS))
-                .isPresent();
     }
 
     /** Lets a transport be found by its id, and by this forwarder. */

@@ -1,6 +1,5 @@
 package com.jitrace.app.organisation.account;
 
-import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.mail.MailRecipient;
 import com.jitrace.app.text.Language;
 import jakarta.persistence.Entity;
@@ -38,8 +37,9 @@ public class AccountMailSettings {
 
     private String choices = "";
     private String wanted = "";
-    private String tokenHash = "";
-    private long tokenUntil;
+
+    @SuppressWarnings("UnusedVariable") // read by SQL
+    private long wantedUntil;
 
     @SuppressWarnings("NullAway.Init")
     protected AccountMailSettings() {}
@@ -76,16 +76,14 @@ public class AccountMailSettings {
         language = chosen.stored();
     }
 
-    void want(MailRecipient to, String token, long until) {
+    void want(MailRecipient to, long until) {
         wanted = to.address();
         language = to.language().stored();
-        tokenHash = SecretTokens.sha256(token);
-        tokenUntil = until;
+        wantedUntil = until;
     }
 
-    Optional<MailRecipient> wantedWith(String token, long now) {
-        return MailRecipient.read(wanted, Language.ofStored(language))
-                .filter(to -> now < tokenUntil && tokenHash.equals(SecretTokens.sha256(token)));
+    Optional<MailRecipient> wantedRecipient() {
+        return MailRecipient.read(wanted, Language.ofStored(language));
     }
 
     void confirm(MailRecipient to) {
@@ -97,6 +95,5 @@ public class AccountMailSettings {
     void clear() {
         address = "";
         wanted = "";
-        tokenHash = "";
     }
 }

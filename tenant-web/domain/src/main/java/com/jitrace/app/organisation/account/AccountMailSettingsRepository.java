@@ -1,8 +1,5 @@
 package com.jitrace.app.organisation.account;
 
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.RestoredControlLinkOwner;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.Objects;
@@ -10,7 +7,7 @@ import org.hibernate.Session;
 
 /** Reads and writes the table {@code mailbox} in the open database. */
 @Dependent
-public class AccountMailSettingsRepository implements RestoredControlLinkOwner {
+public class AccountMailSettingsRepository {
 
     private final Session session;
 
@@ -29,13 +26,5 @@ public class AccountMailSettingsRepository implements RestoredControlLinkOwner {
         AccountMailSettings box = findOrNew(accountId);
         session.persist(box);
         return box;
-    }
-
-    @Override
-    public void endAfterRestore(OrganisationId organisation, long now) {
-        Sql.of(
-                        "UPDATE mailbox SET wanted = '', token_hash = '' WHERE account_id IN (SELECT id FROM account WHERE organisation_id = ?)",
-                        organisation.value())
-                .execute(session);
     }
 }

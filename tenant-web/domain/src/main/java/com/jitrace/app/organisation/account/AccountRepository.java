@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.account;
 
+import com.jitrace.app.organisation.link.SecretLink;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -21,34 +22,19 @@ class AccountRepository {
         this.session = session;
     }
 
-    void endLinksOfKey(String accountId, String keyLine, long now) {
-        endLinks(Sql.of("created_by = ? AND key_line = ?", accountId, keyLine), now);
-    }
-
-    void endLinksMadeBy(List<String> accountIds, long now) {
-        endLinks(Sql.of("created_by IN (?)", accountIds), now);
-    }
-
-    private void endLinks(Sql which, long now) {
-        for (String table : List.of("invitation", "password_link")) {
-            Sql.of("UPDATE " + table + " SET used_at = ? WHERE (?) AND used_at = 0", now, which)
-                    .execute(session);
-        }
-    }
-
     Optional<Account> findByLogin(String login) {
         return session.createQuery("from Account a where a.login = :login", Account.class)
                 .setParameter("login", login)
                 .uniqueResultOptional();
     }
 
-    PasswordResetService.PendingLink describe(PasswordLink link) {
-        Account account = session.find(Account.class, link.accountId());
+    PasswordResetService.PendingLink describe(SecretLink link) {
+        Account account = session.find(Account.class, link.subject());
         return new PasswordResetService.PendingLink(
                 account.organisationId(),
                 session.find(Organisation.class, account.organisationId()).name(),
                 account.login(),
-                session.find(Account.class, link.createdBy()).displayName());
+                session.find(Account.class, link.accountId()).displayName());
     }
 
     /** Enabled administrators, of one organisation or of all except the operators' own. */
@@ -115,10 +101,6 @@ class AccountRepository {
                 .texts(session);
     }
 
-    void endLinksOf(String accountId, List<String> federated, long now) {
-        endLinks(Sql.of("created_by = ? OR created_by IN (?)", accountId, federated), now);
-    }
-
     Optional<Account> lock(String id) {
         return RowLocks.lock(session, Account.class, id);
     }
@@ -143,9 +125,9 @@ class AccountRepository {
                 .list(session, SamePersonAccountFinder.Sponsorship.class);
     }
 
-    /** Deletes its factors, sessions, mailbox, password links and the grants of its identity provider. */
+    /** Deletes its factors, sessions, mailbox and the grants of its identity provider. */
     void deletePersonalRows(String accountId) {
-        for (String table : List.of("factor", "kept_session", "mailbox", "password_link", "provider_grant")) {
+        for (String table : List.of("factor", "kept_session", "mailbox", "provider_grant")) {
             Sql.of("DELETE FROM " + table + " WHERE account_id = ?", accountId).execute(session);
         }
     }

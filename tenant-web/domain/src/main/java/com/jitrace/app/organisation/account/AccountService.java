@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.organisation.credential.PasswordHasher;
 import com.jitrace.app.organisation.credential.SignInThrottle;
+import com.jitrace.app.organisation.link.SecretLinkService;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -51,6 +52,7 @@ public class AccountService {
             .expireAfterWrite(STANDING_KNOWN_FOR)
             .maximumSize(STANDINGS_MAX)
             .build();
+    private final SecretLinkService secretLinkService;
 
     @Inject
     AccountService(
@@ -62,7 +64,8 @@ public class AccountService {
             AccountOrganisationQueries accountOrganisationQueries,
             AccountRepository accountRepository,
             ApiKeyRepository apiKeyRepository,
-            InvitationRepository invitationRepository) {
+            InvitationRepository invitationRepository,
+            SecretLinkService secretLinkService) {
         this.databases = databases;
         this.clock = clock;
         this.random = random;
@@ -73,6 +76,7 @@ public class AccountService {
         this.accountRepository = accountRepository;
         this.apiKeyRepository = apiKeyRepository;
         this.invitationRepository = invitationRepository;
+        this.secretLinkService = secretLinkService;
     }
 
     /** Opens an organisation's first account, which can invite others; false when the sign-in name is taken. */
@@ -190,7 +194,8 @@ public class AccountService {
     void endGrantsOf(Account account) {
         account.endGrants();
         List<String> federated = accountRepository.federatedThrough(account.id());
-        accountRepository.endLinksOf(account.id(), federated, clock.millis());
+        secretLinkService.endGrantedBy(
+                Stream.concat(Stream.of(account.id()), federated.stream()).toList());
         // their sessions end at once, not at the next renewal
         accountOrganisationQueries.deleteProviderGrants(federated);
         federated.forEach(id -> accountRepository.lock(id).orElseThrow().endSessions());

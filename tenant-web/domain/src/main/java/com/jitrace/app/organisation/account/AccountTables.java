@@ -34,10 +34,7 @@ class AccountTables implements TableOwner {
                         .erasedAfter(Duration.ZERO, "expires_at", "address <> ''", "address = ''"),
                 DatabaseTable.ofControlDatabase("mailbox")
                         .withKey("account_id")
-                        .erasedAfter(Duration.ZERO, "token_until", "wanted <> ''", "wanted = '', token_hash = ''"),
-                DatabaseTable.ofControlDatabase("password_link")
-                        .withKey("token_hash")
-                        .deletedAfter(KEPT_AFTER_EXPIRY, "expires_at"),
+                        .erasedAfter(Duration.ZERO, "wanted_until", "wanted <> ''", "wanted = ''"),
                 DatabaseTable.ofOrganisation("security_event")
                         .exported()
                         .erasedAfter(

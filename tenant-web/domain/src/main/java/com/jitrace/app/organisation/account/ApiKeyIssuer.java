@@ -1,6 +1,7 @@
 package com.jitrace.app.organisation.account;
 
 import com.jitrace.app.organisation.credential.SecretTokens;
+import com.jitrace.app.organisation.link.SecretLinkService;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
@@ -24,6 +25,7 @@ public class ApiKeyIssuer {
     private final AccountRepository accountRepository;
     private final ApiKeyRepository apiKeyRepository;
     private final SupportGrantRepository supportGrantRepository;
+    private final SecretLinkService secretLinkService;
 
     @Inject
     ApiKeyIssuer(
@@ -33,7 +35,8 @@ public class ApiKeyIssuer {
             IdGenerator idGenerator,
             AccountRepository accountRepository,
             ApiKeyRepository apiKeyRepository,
-            SupportGrantRepository supportGrantRepository) {
+            SupportGrantRepository supportGrantRepository,
+            SecretLinkService secretLinkService) {
         this.supportGrantRepository = supportGrantRepository;
         this.databases = databases;
         this.clock = clock;
@@ -41,6 +44,7 @@ public class ApiKeyIssuer {
         this.idGenerator = idGenerator;
         this.accountRepository = accountRepository;
         this.apiKeyRepository = apiKeyRepository;
+        this.secretLinkService = secretLinkService;
     }
 
     /** Creates an API key with all permissions of an account, for the start of an installation. The key cannot be shown again. */
@@ -71,7 +75,7 @@ public class ApiKeyIssuer {
     void revoke(ApiKey key) {
         key.revoke(clock.millis());
         if (!key.replaced()) {
-            accountRepository.endLinksOfKey(key.accountId(), key.keyLine(), clock.millis());
+            secretLinkService.endGrantedWithKey(key.accountId(), key.keyLine());
             supportGrantRepository.deleteOfKey(key.accountId(), key.keyLine());
         }
     }

@@ -1,7 +1,6 @@
 package com.jitrace.app.organisation.account;
 
 import com.jitrace.app.organisation.mail.MailRecipient;
-import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.text.Language;
 import jakarta.persistence.Entity;
@@ -11,14 +10,13 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** An invitation into an organisation; only the SHA-256 of its link's token is stored. */
+/** Who is invited into an organisation. It is open as long as its secret link is. */
 @Entity
 @Table(name = "invitation")
 public class Invitation {
     @Id
     private String id;
 
-    private String tokenHash;
     private String organisationId;
     private String login;
     private String displayName;
@@ -27,10 +25,6 @@ public class Invitation {
     private String createdBy;
     private long createdAt;
     private long expiresAt;
-    private long usedAt;
-
-    @SuppressWarnings("UnusedVariable") // read by SQL
-    private String keyLine;
 
     private String address = "";
 
@@ -39,16 +33,15 @@ public class Invitation {
     @SuppressWarnings("NullAway.Init")
     protected Invitation() {}
 
-    Invitation(String id, String tokenHash, OrganisationId organisation, Invitee guest, String createdBy) {
+    Invitation(String id, OrganisationId organisation, Invitee guest, String createdBy) {
         this.id = id;
-        this.tokenHash = tokenHash;
+
         this.organisationId = organisation.value();
         this.login = guest.login();
         this.displayName = guest.name();
         this.roles = Account.written(guest.roles());
         this.administrator = guest.leads() ? 1 : 0;
         this.createdBy = createdBy;
-        this.keyLine = RequestOrigin.current().keyLine();
     }
 
     Invitation between(long from, long until) {
@@ -75,14 +68,6 @@ public class Invitation {
 
     long expiresAt() {
         return expiresAt;
-    }
-
-    boolean openAt(long time) {
-        return usedAt == 0 && createdAt <= time && time < expiresAt;
-    }
-
-    void use(long at) {
-        usedAt = at;
     }
 
     void sentTo(MailRecipient to) {

@@ -1,9 +1,6 @@
 package com.jitrace.app.organisation.account;
 
-import com.jitrace.app.organisation.credential.SecretTokens;
-import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.RestoredControlLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -13,7 +10,7 @@ import org.hibernate.Session;
 
 /** Reads and writes the table {@code invitation} in the open database. */
 @Dependent
-class InvitationRepository implements RestoredControlLinkOwner {
+class InvitationRepository {
 
     private final Session session;
 
@@ -22,9 +19,9 @@ class InvitationRepository implements RestoredControlLinkOwner {
         this.session = session;
     }
 
-    List<Invitation> unused(OrganisationId organisation, String login) {
+    List<Invitation> ofLogin(OrganisationId organisation, String login) {
         return session.createQuery(
-                        "from Invitation i where i.organisationId = :organisation and i.login = :login and i.usedAt = 0",
+                        "from Invitation i where i.organisationId = :organisation and i.login = :login",
                         Invitation.class)
                 .setParameter("organisation", organisation.value())
                 .setParameter("login", login)
@@ -49,9 +46,9 @@ class InvitationRepository implements RestoredControlLinkOwner {
                 .uniqueResultOptional();
     }
 
-    List<Invitation> pending(OrganisationId organisation, long now) {
+    List<Invitation> unexpired(OrganisationId organisation, long now) {
         return session.createQuery(
-                        "from Invitation i where i.organisationId = :own and i.usedAt = 0 and i.expiresAt > :now"
+                        "from Invitation i where i.organisationId = :own and i.expiresAt > :now"
                                 + " order by i.createdAt",
                         Invitation.class)
                 .setParameter("own", organisation.value())
@@ -66,25 +63,11 @@ class InvitationRepository implements RestoredControlLinkOwner {
                 .list();
     }
 
-    /** It has its current values afterwards; false if it was deleted. */
-    boolean lock(Invitation invitation) {
-        return RowLocks.lock(session, Invitation.class, session.getIdentifier(invitation))
-                .isPresent();
-    }
-
     void flush() {
         session.flush();
     }
 
-    Optional<Invitation> findByToken(String token) {
-        return session.createQuery("from Invitation i where i.tokenHash = :hash", Invitation.class)
-                .setParameter("hash", SecretTokens.sha256(token))
-                .uniqueResultOptional();
-    }
-
-    @Override
-    public void endAfterRestore(OrganisationId organisation, long now) {
-        Sql.of("UPDATE invitation SET used_at = ? WHERE used_at = 0 AND organisation_id = ?", now, organisation.value())
-                .execute(session);
+    Optional<Invitation> find(String id) {
+        return Optional.ofNullable(session.find(Invitation.class, id));
     }
 }

@@ -2,23 +2,26 @@ package com.jitrace.app.organisation.account;
 
 import com.jitrace.app.organisation.credential.PasswordHasher;
 import com.jitrace.app.organisation.credential.PasswordRule;
-import com.jitrace.app.organisation.credential.SecretTokens;
+import com.jitrace.app.organisation.link.NewSecretLink;
+import com.jitrace.app.organisation.link.SecretLink;
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
+import com.jitrace.app.organisation.link.SecretLinkService;
 import com.jitrace.app.organisation.mail.MailContent;
 import com.jitrace.app.organisation.mail.MailQueue;
 import com.jitrace.app.organisation.mail.MailRecipient;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.OrganisationRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
-/** Manages links that open an account. They are random, stored only as a hash, and work once and for seven days. */
+/** Invites people by secret links, and opens their accounts. */
 @ApplicationScoped
 public class InvitationService {
 
@@ -39,8 +42,6 @@ public class InvitationService {
     /** Stands for the account that made an invitation when the installation itself made it. */
     public static final String BY_THE_INSTALLATION = "0".repeat(32);
 
-    static final Duration VALID = Duration.ofDays(7);
-
     private final Databases databases;
     private final Clock clock;
     private final RandomGenerator random;
@@ -49,10 +50,12 @@ public class InvitationService {
     private final AccountRepository accountRepository;
     private final InvitationRepository invitationRepository;
     private final AccountMailSettingsRepository accountMailSettingsRepository;
-    private final OrganisationRepository organisationRepository;
 
     @Inject
     private MailQueue mail;
+
+    private final SecretLinkService secretLinkService;
+    private final InvitationLinkHandler invitationLinkHandler;
 
     @Inject
     InvitationService(
@@ -64,7 +67,8 @@ public class InvitationService {
             AccountRepository accountRepository,
             InvitationRepository invitationRepository,
             AccountMailSettingsRepository accountMailSettingsRepository,
-            OrganisationRepository organisationRepository) {
+            SecretLinkService secretLinkService,
+            InvitationLinkHandler invitationLinkHandler) {
         this.databases = databases;
         this.clock = clock;
         this.random = random;
@@ -73,7 +77,9 @@ public class InvitationService {
         this.accountRepository = accountRepository;
         this.invitationRepository = invitationRepository;
         this.accountMailSettingsRepository = accountMailSettingsRepository;
-        this.organisationRepository = organisationRepository;
+
+        this.secretLinkService = secretLinkService;
+        this.invitationLinkHandler = invitationLinkHandler;
     }
 
     /**
@@ -99,13 +105,13 @@ public class InvitationService {
             Optional<String> refusal = mail.refusal(to, "invitation");
             if (refusal.isEmpty()) {
                 String token = add(by.organisation(), guest, by.accountId(), old -> true);
-                open(token).orElseThrow().sentTo(to);
+                open(token).orElseThrow().invitation().sentTo(to);
                 mail.add(
                         by.organisationId(),
                         MailContent.of(
                                 to,
                                 "invitation",
-                                "/console/join.xhtml?token=" + token,
+                                SecretLinkPurpose.INVITATION.address(token),
                                 by.displayName(),
                                 by.organisationName(),
                                 guest.login()));
@@ -115,15 +121,31 @@ public class InvitationService {
     }
 
     private String add(OrganisationId organisation, Invitee guest, String byAccount, Predicate<Invitation> ends) {
-        String token = SecretTokens.random(random);
-        long now = clock.millis();
-        invitationRepository.unused(organisation, guest.login()).stream()
+        withOpenLink(invitationRepository.ofLogin(organisation, guest.login())).stream()
                 .filter(ends)
-                .forEach(old -> old.use(now));
+                .forEach(this::end);
         String id = OrganisationId.random(random).value();
-        invitationRepository.insert(new Invitation(id, SecretTokens.sha256(token), organisation, guest, byAccount)
-                .between(now, now + VALID.toMillis()));
-        return token;
+        SecretLinkService.IssuedLink link = secretLinkService.issue(
+                new NewSecretLink(SecretLinkPurpose.INVITATION, id).into(organisation, byAccount));
+        invitationRepository.insert(
+                new Invitation(id, organisation, guest, byAccount).between(clock.millis(), link.expiresAt()));
+        return link.secret().reveal();
+    }
+
+    private List<Invitation> withOpenLink(List<Invitation> invitations) {
+        Set<String> open =
+                secretLinkService
+                        .listOpen(
+                                SecretLinkPurpose.INVITATION,
+                                invitations.stream().map(Invitation::id).toList())
+                        .stream()
+                        .map(SecretLink::subject)
+                        .collect(Collectors.toSet());
+        return invitations.stream().filter(one -> open.contains(one.id())).toList();
+    }
+
+    private void end(Invitation invitation) {
+        secretLinkService.end(SecretLinkPurpose.INVITATION, invitation.id());
     }
 
     /** A link for an organisation's first account; empty if it has one. The calling use case has checked the permission. */
@@ -149,10 +171,10 @@ public class InvitationService {
     /** Ends the open invitations for this name, except the installation's own; false when there is none. */
     boolean withdraw(OrganisationId organisation, String login) {
         return databases.inControlTransaction(() -> {
-            List<Invitation> open = invitationRepository.unused(organisation, login).stream()
+            List<Invitation> open = withOpenLink(invitationRepository.ofLogin(organisation, login)).stream()
                     .filter(one -> !one.createdBy().equals(BY_THE_INSTALLATION))
                     .toList();
-            open.forEach(one -> one.use(clock.millis()));
+            open.forEach(this::end);
             return !open.isEmpty();
         });
     }
@@ -160,14 +182,15 @@ public class InvitationService {
     /** The invitations into an organisation that can still be used, the oldest first. */
     List<TeamService.Expected> pending(OrganisationId organisation) {
         long now = clock.millis();
-        return databases.inControlTransaction(() -> invitationRepository.pending(organisation, now).stream()
-                .map(i -> new TeamService.Expected(
-                        i.guest().login(),
-                        i.guest().name(),
-                        i.guest().roles(),
-                        i.expiresAt(),
-                        accountRepository.maker(i)))
-                .toList());
+        return databases.inControlTransaction(
+                () -> withOpenLink(invitationRepository.unexpired(organisation, now)).stream()
+                        .map(i -> new TeamService.Expected(
+                                i.guest().login(),
+                                i.guest().name(),
+                                i.guest().roles(),
+                                i.expiresAt(),
+                                accountRepository.maker(i)))
+                        .toList());
     }
 
     /**
@@ -188,6 +211,7 @@ public class InvitationService {
     /** The invitation of this link, while it is valid. */
     public Optional<Welcome> look(String token) {
         return databases.inControlTransaction(() -> open(token)
+                .map(InvitationLinkHandler.OpenInvitation::invitation)
                 .map(found -> new Welcome(
                         accountOrganisationQueries
                                 .findOrganisation(found.organisation().value())
@@ -210,8 +234,9 @@ public class InvitationService {
         }
         String hash = PasswordHasher.hash(password, random);
         Optional<SignedInUser> joined = databases.inControlTransaction(() -> open(token)
-                .filter(found ->
-                        accountRepository.findByLogin(found.guest().login()).isEmpty())
+                .filter(found -> accountRepository
+                        .findByLogin(found.invitation().guest().login())
+                        .isEmpty())
                 .map(found -> join(found, hash)));
         joined.ifPresent(who -> log.record(who, SecurityEvent.Kind.JOINED, ""));
         joined.filter(who -> who.has(Role.BRAND_ADMIN))
@@ -220,12 +245,13 @@ public class InvitationService {
         return joined.isPresent() ? new Joined(seen.get().login()) : new NotJoined("join.gone");
     }
 
-    private SignedInUser join(Invitation invitation, String passwordHash) {
-        if (!invitationRepository.lock(invitation) || !invitation.openAt(clock.millis())) {
+    private SignedInUser join(InvitationLinkHandler.OpenInvitation open, String passwordHash) {
+        if (!secretLinkService.use(open.link())) {
             throw new AccessDeniedException("this invitation was used just now");
         }
+        Invitation invitation = open.invitation();
         Invitee guest = invitation.guest();
-        invitationRepository.unused(invitation.organisation(), guest.login()).forEach(one -> one.use(clock.millis()));
+        invitationRepository.ofLogin(invitation.organisation(), guest.login()).forEach(this::end);
         Account account = new Account(
                         OrganisationId.random(random).value(),
                         invitation.organisation().value(),
@@ -248,10 +274,7 @@ public class InvitationService {
                 .name());
     }
 
-    private Optional<Invitation> open(String token) {
-        return invitationRepository
-                .findByToken(token)
-                .filter(found ->
-                        found.openAt(clock.millis()) && !organisationRepository.hasEnded(found.organisation()));
+    private Optional<InvitationLinkHandler.OpenInvitation> open(String token) {
+        return secretLinkService.open(token, invitationLinkHandler);
     }
 }

@@ -1,6 +1,8 @@
 package com.jitrace.app.organisation.account;
 
-import com.jitrace.app.organisation.credential.SecretTokens;
+import com.jitrace.app.organisation.link.NewSecretLink;
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
+import com.jitrace.app.organisation.link.SecretLinkService;
 import com.jitrace.app.organisation.mail.MailContent;
 import com.jitrace.app.organisation.mail.MailQueue;
 import com.jitrace.app.organisation.mail.MailRecipient;
@@ -11,24 +13,14 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.text.Language;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 
 /** Lets each signed-in person choose their address, and what is sent to it how often. */
 @ApplicationScoped
 public class MailPreferenceService {
-    private static final Duration LINK_VALID = Duration.ofDays(3);
-
-    @Inject
-    private Clock clock;
-
-    @Inject
-    private RandomGenerator random;
 
     private final Databases databases;
     private final AccountService accountService;
@@ -37,8 +29,10 @@ public class MailPreferenceService {
     private final CurrentUser user;
     private final AccountRepository accountRepository;
     private final AccountMailSettingsRepository accountMailSettingsRepository;
-    private final PasswordLinkRepository passwordLinkRepository;
+
     private final QueuedMailRepository queuedMailRepository;
+    private final SecretLinkService secretLinkService;
+    private final MailAddressLinkHandler mailAddressLinkHandler;
 
     @Inject
     MailPreferenceService(
@@ -49,8 +43,9 @@ public class MailPreferenceService {
             CurrentUser user,
             AccountRepository accountRepository,
             AccountMailSettingsRepository accountMailSettingsRepository,
-            PasswordLinkRepository passwordLinkRepository,
-            QueuedMailRepository queuedMailRepository) {
+            QueuedMailRepository queuedMailRepository,
+            SecretLinkService secretLinkService,
+            MailAddressLinkHandler mailAddressLinkHandler) {
         this.databases = databases;
         this.accountService = accountService;
         this.mail = mail;
@@ -58,8 +53,10 @@ public class MailPreferenceService {
         this.user = user;
         this.accountRepository = accountRepository;
         this.accountMailSettingsRepository = accountMailSettingsRepository;
-        this.passwordLinkRepository = passwordLinkRepository;
+
         this.queuedMailRepository = queuedMailRepository;
+        this.secretLinkService = secretLinkService;
+        this.mailAddressLinkHandler = mailAddressLinkHandler;
     }
 
     public AccountMailSettings own() {
@@ -71,26 +68,30 @@ public class MailPreferenceService {
     public Optional<String> ask(MailRecipient to, String password) {
         RequestOrigin.requireRecentFactor();
         SignedInUser who = user.required();
-        String token = SecretTokens.random(random);
+
         return accountService
                 .refusePassword(who, password)
                 .or(() -> databases.inControlTransaction(() -> {
                     Optional<String> refusal = mail.refusal(to, "address");
                     if (refusal.isEmpty()) {
+                        SecretLinkService.IssuedLink link = secretLinkService.replace(
+                                new NewSecretLink(SecretLinkPurpose.MAIL_ADDRESS, who.accountId())
+                                        .into(who.organisation(), who.accountId()));
                         accountMailSettingsRepository
                                 .findOrInsert(who.accountId())
-                                .want(to, token, clock.millis() + LINK_VALID.toMillis());
-                        mail.add(
-                                who.organisationId(),
-                                MailContent.of(to, "address", "/console/mail.xhtml?code=" + token));
+                                .want(to, link.expiresAt());
+                        mail.add(who.organisationId(), MailContent.of(to, "address", link.address()));
                     }
                     return refusal;
                 }));
     }
 
-    /** The link works only for the signed-in person who asked for it, so a mistyped address gives a stranger nothing. */
+    /** False if the link has ended, or is not for the signed-in person. */
     public boolean confirm(String token) {
-        Optional<MailRecipient> wanted = own().wantedWith(token, clock.millis());
+        Optional<MailRecipient> wanted = databases.inControlTransaction(() -> secretLinkService
+                .open(token, mailAddressLinkHandler)
+                .filter(open -> secretLinkService.use(open.link()))
+                .map(MailAddressLinkHandler.WantedAddress::to));
         wanted.ifPresent(to -> replace(box -> box.confirm(to)));
         return wanted.isPresent();
     }
@@ -107,7 +108,7 @@ public class MailPreferenceService {
             box.recipient()
                     .ifPresent(old -> mail.add(
                             who.organisationId(), MailContent.of(old, "address-ended", "/console/mail.xhtml")));
-            passwordLinkRepository.endAll(who.accountId(), clock.millis());
+            secretLinkService.end(SecretLinkPurpose.PASSWORD, who.accountId());
             change.accept(box);
             return true;
         });

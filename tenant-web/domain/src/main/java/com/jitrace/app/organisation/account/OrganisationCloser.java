@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.account;
 
+import com.jitrace.app.organisation.link.SecretLinkService;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,6 +21,7 @@ public class OrganisationCloser {
     private final Clock clock;
     private final AccountOrganisationQueries accountOrganisationQueries;
     private final AccountRepository accountRepository;
+    private final SecretLinkService secretLinkService;
 
     @Inject
     OrganisationCloser(
@@ -28,13 +30,15 @@ public class OrganisationCloser {
             SecurityLog log,
             Clock clock,
             AccountOrganisationQueries accountOrganisationQueries,
-            AccountRepository accountRepository) {
+            AccountRepository accountRepository,
+            SecretLinkService secretLinkService) {
         this.databases = databases;
         this.accountService = accountService;
         this.log = log;
         this.clock = clock;
         this.accountOrganisationQueries = accountOrganisationQueries;
         this.accountRepository = accountRepository;
+        this.secretLinkService = secretLinkService;
     }
 
     public void round() {
@@ -54,7 +58,7 @@ public class OrganisationCloser {
         List<Account> team = accountRepository.ofOrganisation(organisation);
         team.forEach(account -> accountService.erase(account));
         List<String> ids = team.stream().map(Account::id).toList();
-        accountRepository.endLinksMadeBy(ids, clock.millis());
+        secretLinkService.endGrantedBy(ids);
         for (String table : TABLES_OF_ORGANISATIONS) {
             accountOrganisationQueries.deleteRowsOf(table, organisation);
         }

@@ -3,7 +3,9 @@ package com.jitrace.app.organisation.account;
 import com.jitrace.app.organisation.background.BackgroundExecutor;
 import com.jitrace.app.organisation.credential.PasswordHasher;
 import com.jitrace.app.organisation.credential.PasswordRule;
-import com.jitrace.app.organisation.credential.SecretTokens;
+import com.jitrace.app.organisation.link.SecretLink;
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
+import com.jitrace.app.organisation.link.SecretLinkService;
 import com.jitrace.app.organisation.mail.MailContent;
 import com.jitrace.app.organisation.mail.MailQueue;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -11,12 +13,11 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** Manages links for users who lost their password. They are random, stored only as a hash, and work once and for a day. */
+/** Lets users who lost their password choose a new one by a secret link. */
 @ApplicationScoped
 public class PasswordLinkService {
 
@@ -32,8 +33,6 @@ public class PasswordLinkService {
      */
     public record NotChosen(String code) implements Choice {}
 
-    static final Duration VALID = Duration.ofDays(1);
-
     private final Databases databases;
     private final AccountService accountService;
     private final SecurityLog log;
@@ -43,13 +42,15 @@ public class PasswordLinkService {
     private final AccountRepository accountRepository;
     private final ApiKeyRepository apiKeyRepository;
     private final AccountMailSettingsRepository accountMailSettingsRepository;
-    private final PasswordLinkRepository passwordLinkRepository;
 
     @Inject
     private MailQueue mail;
 
     @Inject
     private BackgroundExecutor background;
+
+    private final SecretLinkService secretLinkService;
+    private final PasswordLinkHandler passwordLinkHandler;
 
     @Inject
     PasswordLinkService(
@@ -62,7 +63,8 @@ public class PasswordLinkService {
             AccountRepository accountRepository,
             ApiKeyRepository apiKeyRepository,
             AccountMailSettingsRepository accountMailSettingsRepository,
-            PasswordLinkRepository passwordLinkRepository) {
+            SecretLinkService secretLinkService,
+            PasswordLinkHandler passwordLinkHandler) {
         this.databases = databases;
         this.accountService = accountService;
         this.log = log;
@@ -72,20 +74,24 @@ public class PasswordLinkService {
         this.accountRepository = accountRepository;
         this.apiKeyRepository = apiKeyRepository;
         this.accountMailSettingsRepository = accountMailSettingsRepository;
-        this.passwordLinkRepository = passwordLinkRepository;
+
+        this.secretLinkService = secretLinkService;
+        this.passwordLinkHandler = passwordLinkHandler;
     }
 
     /** Creates a link for this account and returns its token, which cannot be shown again; earlier links become invalid. */
-    String make(Account account, String byAccount) {
-        passwordLinkRepository.endAll(account.id(), clock.millis());
-        return add(account, byAccount);
+    String make(Account account, String byAccount, boolean pending) {
+        return secretLinkService
+                .replace(PasswordLinkHandler.newLink(account, byAccount).pending(pending))
+                .secret()
+                .reveal();
     }
 
     /** The links that wait for a second operator. */
-    List<PasswordLink> unconfirmed() {
-        return passwordLinkRepository.unconfirmed().stream()
-                .filter(link -> link.awaitsConfirmation(
-                        accountRepository.find(link.accountId()).orElseThrow(), clock.millis()))
+    List<SecretLink> unconfirmed() {
+        return secretLinkService.listPending(SecretLinkPurpose.PASSWORD).stream()
+                .filter(link -> PasswordLinkHandler.isCurrent(
+                        link, accountRepository.find(link.subject()).orElseThrow()))
                 .toList();
     }
 
@@ -109,17 +115,11 @@ public class PasswordLinkService {
                 .recipient()
                 .filter(to -> mail.refusal(to, "password").isEmpty())
                 .ifPresent(to -> {
-                    String link = "/console/password.xhtml?token=" + add(account, account.id());
+                    String link = secretLinkService
+                            .issue(PasswordLinkHandler.newLink(account, account.id()))
+                            .address();
                     mail.add(account.organisationId(), MailContent.of(to, "password", link, account.login()));
                 });
-    }
-
-    private String add(Account account, String byAccount) {
-        long now = clock.millis();
-        String token = SecretTokens.random(random);
-        passwordLinkRepository.insert(
-                new PasswordLink(SecretTokens.sha256(token), account, byAccount, now, now + VALID.toMillis()));
-        return token;
     }
 
     /**
@@ -130,8 +130,8 @@ public class PasswordLinkService {
         Optional<Account> operator = databases
                 .inControlTransaction(() -> accountRepository.findByLogin(login))
                 .filter(account -> account.roles().contains(Role.OPERATOR) && !account.disabled());
-        Optional<String> token =
-                operator.map(account -> databases.inControlTransaction(() -> make(account, SecurityLog.INSTALLATION)));
+        Optional<String> token = operator.map(
+                account -> databases.inControlTransaction(() -> make(account, SecurityLog.INSTALLATION, false)));
         operator.ifPresent(account -> log.recordOfInstallation(
                 new OrganisationId(account.organisationId()), SecurityEvent.Kind.PASSWORD_LINK, login));
         return token;
@@ -139,7 +139,8 @@ public class PasswordLinkService {
 
     /** The sign-in name for this link, while it is valid. */
     public Optional<String> login(String token) {
-        return databases.inControlTransaction(() -> open(token).map(Account::login));
+        return databases.inControlTransaction(
+                () -> open(token).map(open -> open.account().login()));
     }
 
     /** Sets the password; the link cannot be used again. */
@@ -150,14 +151,13 @@ public class PasswordLinkService {
             return new NotChosen(fault.orElse("password.link-gone"));
         }
         String hash = PasswordHasher.hash(password, random);
-        Optional<SignedInUser> who =
-                databases.inControlTransaction(() -> open(token).map(account -> {
-                    PasswordLink link = passwordLinkRepository
-                            .find(SecretTokens.sha256(token))
-                            .orElseThrow();
-                    link.use(clock.millis());
-                    if (!link.createdBy().equals(account.id())) {
-                        handOver(account, link.createdBy());
+        Optional<SignedInUser> who = databases.inControlTransaction(() -> open(token)
+                .filter(open -> secretLinkService.use(open.link()))
+                .map(open -> {
+                    Account account = open.account();
+                    String maker = open.link().accountId();
+                    if (!maker.equals(account.id())) {
+                        handOver(account, maker);
                     }
                     account.newPassword(hash);
                     return accountOrganisationQueries.describe(account);
@@ -184,12 +184,7 @@ public class PasswordLinkService {
         accountService.endGrantsOf(account);
     }
 
-    /** The account for a valid link. It is locked, so that of two simultaneous uses only one succeeds. */
-    private Optional<Account> open(String token) {
-        return passwordLinkRepository
-                .find(SecretTokens.sha256(token))
-                .flatMap(link -> accountRepository
-                        .lock(link.accountId())
-                        .filter(account -> link.opens(account, clock.millis())));
+    private Optional<PasswordLinkHandler.OpenAccount> open(String token) {
+        return secretLinkService.open(token, passwordLinkHandler);
     }
 }

@@ -1,11 +1,14 @@
 package com.jitrace.app.organisation.account;
 
-import com.jitrace.app.organisation.credential.SecretTokens;
+import com.jitrace.app.organisation.link.SecretLink;
+import com.jitrace.app.organisation.link.SecretLinkService;
 import com.jitrace.app.organisation.session.RequestOrigin;
+import com.jitrace.app.organisation.session.UserSessionRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +19,8 @@ import java.util.stream.Collectors;
 
 /**
  * Creates links with which users who lost their password can choose a new one. An administrator creates them for users of their organisation, an
- * operator for the only administrator of an organisation. There are none for operators, because one person could then sign with two accounts.
+ * operator for the only administrator of an organisation. There are none for operators, because one person could then sign with two accounts. Such a
+ * link removes second factors, so only a person with a recent sign-in or second factor can create or confirm one.
  */
 @ApplicationScoped
 public class PasswordResetService {
@@ -47,7 +51,9 @@ public class PasswordResetService {
     private final SecurityLog log;
     private final CurrentUser user;
     private final AccountRepository accountRepository;
-    private final PasswordLinkRepository passwordLinkRepository;
+    private final SecretLinkService secretLinkService;
+    private final UserSessionRepository userSessionRepository;
+    private final Clock clock;
 
     @Inject
     PasswordResetService(
@@ -57,14 +63,19 @@ public class PasswordResetService {
             SecurityLog log,
             CurrentUser user,
             AccountRepository accountRepository,
-            PasswordLinkRepository passwordLinkRepository) {
+            SecretLinkService secretLinkService,
+            UserSessionRepository userSessionRepository,
+            Clock clock) {
         this.databases = databases;
         this.samePersonAccountFinder = samePersonAccountFinder;
         this.passwordLinkService = passwordLinkService;
         this.log = log;
         this.user = user;
         this.accountRepository = accountRepository;
-        this.passwordLinkRepository = passwordLinkRepository;
+
+        this.secretLinkService = secretLinkService;
+        this.userSessionRepository = userSessionRepository;
+        this.clock = clock;
     }
 
     /** Creates a link for a user of the caller's organisation. */
@@ -120,24 +131,21 @@ public class PasswordResetService {
         return help;
     }
 
-    private Link make(Account account, SignedInUser helper) {
-        String token = passwordLinkService.make(account, helper.accountId());
+    private Help make(Account account, SignedInUser helper) {
+        if (!isSignInRecent()) {
+            return new NoLink("password.link-sign-in");
+        }
         boolean pending = !account.organisationId().equals(helper.organisationId())
                 && samePersonAccountFinder.hasSecondOperator(helper);
-        if (pending) {
-            passwordLinkRepository
-                    .find(SecretTokens.sha256(token))
-                    .orElseThrow()
-                    .requireConfirmation();
-        }
-        return new Link(account.login(), token, pending);
+
+        return new Link(account.login(), passwordLinkService.make(account, helper.accountId(), pending), pending);
     }
 
     /** The links that the signed-in operator can confirm. */
     @Allowed(Role.OPERATOR)
     public List<PendingLink> toConfirm() {
         return databases.inControlTransaction(() -> passwordLinkService.unconfirmed().stream()
-                .filter(link -> !samePersonAccountFinder.mayBeOnePerson(user.required(), link.createdBy()))
+                .filter(link -> !samePersonAccountFinder.mayBeOnePerson(user.required(), link.accountId()))
                 .map(link -> accountRepository.describe(link))
                 .toList());
     }
@@ -148,20 +156,29 @@ public class PasswordResetService {
         RequestOrigin.requireRecentFactor();
         SignedInUser second = user.required();
         return databases.inControlTransaction(() -> {
-            Optional<PasswordLink> link = passwordLinkService.unconfirmed().stream()
+            Optional<SecretLink> link = passwordLinkService.unconfirmed().stream()
                     .filter(one ->
                             accountRepository.describe(one).organisationId().equals(organisationId))
                     .findFirst();
             if (link.isEmpty()
-                    || samePersonAccountFinder.mayBeOnePerson(second, link.get().createdBy())) {
+                    || samePersonAccountFinder.mayBeOnePerson(second, link.get().accountId())) {
                 return Optional.of(link.isEmpty() ? "password.link-none" : "password.link-same");
             }
-            link.get().confirm();
+            if (!isSignInRecent()) {
+                return Optional.of("password.link-sign-in");
+            }
+            secretLinkService.confirm(link.get());
             String login = accountRepository.describe(link.get()).login();
             databases.afterCommit(() -> log.record(
                     new OrganisationId(organisationId), second, SecurityEvent.Kind.PASSWORD_LINK_CONFIRMED, login));
             return Optional.empty();
         });
+    }
+
+    /** Throws {@link PersonRequiredException} for an API key. */
+    private boolean isSignInRecent() {
+        RequestOrigin.requirePerson();
+        return userSessionRepository.isRecent(RequestOrigin.current().session(), clock.millis());
     }
 
     private boolean leads() {

@@ -12,7 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Lets an organisation's administrator invite users, change their roles and disable them, within the caller's organisation. */
+/** Lets an organisation's administrator invite users, change their roles and disable them, within the caller's organisation. An API key makes
+ * no administrator, because that person could reset the others' passwords and second factors. */
 @ApplicationScoped
 @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
 public class TeamService {
@@ -128,6 +129,9 @@ public class TeamService {
         if (!invitationService.isFree(login)) {
             return new NotDone("team.login-taken");
         }
+        if (roles.contains(Role.BRAND_ADMIN) || roles.contains(Role.OPERATOR)) {
+            RequestOrigin.requirePerson();
+        }
         Invitee guest = new Invitee(login, name.strip(), roles, roles.contains(Role.BRAND_ADMIN));
         Change change = to.isPresent()
                 ? invitationService
@@ -240,6 +244,9 @@ public class TeamService {
         boolean heldOffice = account.holdsOffice();
         boolean hadRole = account.roles().contains(Role.BRAND_ADMIN);
         act.accept(account);
+        if (!heldOffice && account.holdsOffice()) {
+            RequestOrigin.requirePerson();
+        }
         accountService.endWhatOutlasts(account, heldOffice);
         if (!hadRole && account.roles().contains(Role.BRAND_ADMIN)) {
             databases.afterCommit(() -> log.record(admin, SecurityEvent.Kind.ADMINISTRATOR, account.login()));

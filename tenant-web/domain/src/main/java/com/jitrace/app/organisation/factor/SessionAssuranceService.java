@@ -26,7 +26,6 @@ public class SessionAssuranceService {
         FULL
     }
 
-    static final Duration RECENT = Duration.ofMinutes(10);
     private static final Duration KNOWN_FOR = Duration.ofSeconds(2);
     private static final int KNOWN_MAX = 10_000;
 
@@ -73,13 +72,12 @@ public class SessionAssuranceService {
         if (confirmedAt == 0) {
             return Level.MUST_SHOW;
         }
-        return clock.millis() - confirmedAt > RECENT.toMillis() ? Level.STALE : Level.FULL;
+        return clock.millis() - confirmedAt > UserSessionRepository.RECENT.toMillis() ? Level.STALE : Level.FULL;
     }
 
     /** Whether the password or a second factor was given lately in this session. */
     public boolean isRecent(String sessionHash) {
-        return databases.inControlTransaction(
-                () -> userSessionRepository.isConfirmedSince(sessionHash, clock.millis() - RECENT.toMillis()));
+        return databases.inControlTransaction(() -> userSessionRepository.isRecent(sessionHash, clock.millis()));
     }
 
     /** A second factor was shown in this session just now. */

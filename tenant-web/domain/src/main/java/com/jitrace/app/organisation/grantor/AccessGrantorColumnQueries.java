@@ -7,14 +7,7 @@ import java.sql.SQLException;
 /** For the repositories of tables that store a {@link AccessGrantor} in their rows. */
 public final class AccessGrantorColumnQueries {
 
-    public static final String COLUMNS = "account_id, generation, key_line";
-
     private AccessGrantorColumnQueries() {}
-
-    /** For an insert into {@link #COLUMNS}. */
-    public static Sql values(AccessGrantor grantor) {
-        return Sql.of("?, ?, ?", grantor.accountId(), grantor.generation(), grantor.keyLine());
-    }
 
     /** For an update. */
     public static Sql assignments(AccessGrantor grantor) {

@@ -28,6 +28,13 @@ public record RequestOrigin(String address, String session, boolean factorDue, S
         }
     }
 
+    /** Call it before a step with which a stolen API key could get a person's account. */
+    public static void requirePerson() {
+        if (!current().keyLine().isEmpty()) {
+            throw new PersonRequiredException();
+        }
+    }
+
     /** Ends the request. */
     public interface Visit extends AutoCloseable {
         @Override

@@ -5,12 +5,16 @@ import com.jitrace.app.organisation.tenancy.RestoredControlLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.Optional;
 import org.hibernate.Session;
 
 /** Reads and writes the table {@code kept_session} in the open database. */
 @Dependent
 public class UserSessionRepository implements RestoredControlLinkOwner {
+
+    /** For so long a sign-in or a second factor is enough for sensitive steps. */
+    public static final Duration RECENT = Duration.ofMinutes(10);
 
     private final Session session;
 
@@ -19,11 +23,12 @@ public class UserSessionRepository implements RestoredControlLinkOwner {
         this.session = session;
     }
 
-    public boolean isConfirmedSince(String sessionHash, long since) {
+    /** Whether the password or a second factor was given lately in this session. */
+    public boolean isRecent(String sessionHash, long now) {
         return Sql.of(
                                 "SELECT COUNT(*) FROM kept_session WHERE secret_hash = ? AND GREATEST(signed_in_at, confirmed_at) >= ?",
                                 sessionHash,
-                                since)
+                                now - RECENT.toMillis())
                         .number(session)
                 > 0;
     }

@@ -1,6 +1,5 @@
 package com.jitrace.app.passport.grant;
 
-import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.persistence.EpochMillisConverter;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.version.PassportAudience;
@@ -15,7 +14,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.hibernate.annotations.DynamicUpdate;
 
-/** A key to closed fields. Only its hash is stored. */
+/** What a key to closed fields opens, and for whom. The key itself is a secret link. */
 @Entity
 @Table(name = "passport_grant")
 @DynamicUpdate
@@ -24,7 +23,6 @@ public class PassportAccessKey {
     @Id
     private String id;
 
-    private String tokenHash;
     private String holder;
 
     @Enumerated(EnumType.STRING)
@@ -42,9 +40,6 @@ public class PassportAccessKey {
     private Instant endsAt;
 
     private boolean revoked;
-    private String accountId;
-    private int generation;
-    private String keyLine;
 
     @SuppressWarnings("NullAway.Init")
     protected PassportAccessKey() {}
@@ -52,15 +47,13 @@ public class PassportAccessKey {
     /** @param covered with all below it; empty for all passports of the brand */
     PassportAccessKey(
             String id,
-            String tokenHash,
             String holder,
             PassportAudience audience,
             Optional<PassportSubject> covered,
             Instant createdAt,
-            Duration term,
-            AccessGrantor grantor) {
+            Duration term) {
         this.id = id;
-        this.tokenHash = tokenHash;
+
         this.holder = holder;
         this.audience = audience;
         this.subject = covered.map(PassportSubject::key).orElse("");
@@ -68,16 +61,6 @@ public class PassportAccessKey {
                 .orElse("");
         this.createdAt = createdAt;
         this.endsAt = createdAt.plus(term);
-        this.accountId = grantor.accountId();
-        this.generation = grantor.generation();
-        this.keyLine = grantor.keyLine();
-    }
-
-    /** From now on the key works as long as this grantor holds. */
-    void passTo(AccessGrantor grantor) {
-        accountId = grantor.accountId();
-        generation = grantor.generation();
-        keyLine = grantor.keyLine();
     }
 
     void revoke() {
@@ -103,9 +86,5 @@ public class PassportAccessKey {
 
     public Instant getEndsAt() {
         return endsAt;
-    }
-
-    public AccessGrantor getGrantor() {
-        return new AccessGrantor(accountId, generation, keyLine);
     }
 }

@@ -1,6 +1,5 @@
 package com.jitrace.app.passport.grant;
 
-import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import java.time.Instant;
 import java.util.List;
@@ -34,11 +33,11 @@ interface PassportAccessKeyRepository {
                 .findFirst();
     }
 
-    /** The grant of this key, if it is for all passports or one of these subjects. */
+    /** This grant, if it is for all passports or one of these subjects. */
     @HQL(
-            "from PassportAccessKey where not revoked and endsAt > :now and tokenHash = :tokenHash and (subject = '' or subject in :subjects)")
-    Optional<PassportAccessKey> findByToken(String tokenHash, List<String> subjects, Instant now);
+            "from PassportAccessKey where not revoked and endsAt > :now and id = :id and (subject = '' or subject in :subjects)")
+    Optional<PassportAccessKey> findCovering(String id, List<String> subjects, Instant now);
 
-    @HQL("select distinct accountId, generation, keyLine from PassportAccessKey where not revoked and endsAt > :now")
-    List<AccessGrantor> grantors(Instant now);
+    @HQL("select id from PassportAccessKey where not revoked and endsAt > :now")
+    List<String> ids(Instant now);
 }

@@ -4,9 +4,12 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.grantor.AccessGrantorValidityQueries;
+import com.jitrace.app.organisation.link.NewSecretLink;
+import com.jitrace.app.organisation.link.SecretLink;
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
+import com.jitrace.app.organisation.link.SecretLinkService;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -22,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 
 /** Lets a brand's administrator give out and revoke keys to closed fields. Both are written to the security log. */
 @ApplicationScoped
@@ -30,7 +32,8 @@ import java.util.random.RandomGenerator;
 public class PassportAccessKeyService {
     public static final int ROWS_MAX = 500;
 
-    private static final int DAYS_MAX = 3650;
+    private static final int DAYS_MAX =
+            (int) SecretLinkPurpose.PASSPORT_KEY.term().toDays();
     private static final int HOLDER_CHARACTERS_MAX = 120;
 
     public sealed interface GrantOutcome {}
@@ -43,24 +46,26 @@ public class PassportAccessKeyService {
     private final UnitOfWork unitOfWork;
     private final PassportSubjectFinder passportSubjectFinder;
     private final SecurityLog log;
-    private final RandomGenerator random;
+
     private final AccessGrantorValidityQueries accessGrantorValidityQueries;
     private final PassportAccessKeyRepository passportGrantRepository;
+    private final SecretLinkService secretLinkService;
 
     @Inject
     PassportAccessKeyService(
             UnitOfWork unitOfWork,
             PassportSubjectFinder passportSubjectFinder,
             SecurityLog log,
-            RandomGenerator random,
             AccessGrantorValidityQueries accessGrantorValidityQueries,
-            PassportAccessKeyRepository passportGrantRepository) {
+            PassportAccessKeyRepository passportGrantRepository,
+            SecretLinkService secretLinkService) {
         this.unitOfWork = unitOfWork;
         this.passportSubjectFinder = passportSubjectFinder;
         this.log = log;
-        this.random = random;
+
         this.accessGrantorValidityQueries = accessGrantorValidityQueries;
         this.passportGrantRepository = passportGrantRepository;
+        this.secretLinkService = secretLinkService;
     }
 
     /**
@@ -93,20 +98,16 @@ public class PassportAccessKeyService {
             return new NotGranted(faults);
         }
         String id = unitOfWork.newId();
-        String key = SecretTokens.random(random);
+
         PassportAccessKey grant = new PassportAccessKey(
-                id,
-                SecretTokens.sha256(key),
-                holder.strip(),
-                PassportAudience.valueOf(audience),
-                covered,
-                now(),
-                Duration.ofDays(days),
-                grantor.orElseThrow());
+                id, holder.strip(), PassportAudience.valueOf(audience), covered, now(), Duration.ofDays(days));
         return unitOfWork.inTransaction(() -> {
             passportGrantRepository.add(grant);
             log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.PASSPORT_GRANTED, grant.getHolder());
-            return new Granted(grant, key);
+            NewSecretLink key = grantor.orElseThrow()
+                    .newLink(SecretLinkPurpose.PASSPORT_KEY, id)
+                    .lasting(Duration.ofDays(days));
+            return new Granted(grant, secretLinkService.issue(key).secret().reveal());
         });
     }
 
@@ -117,14 +118,21 @@ public class PassportAccessKeyService {
 
     /** Whether it opens nothing until an administrator confirms it. */
     public boolean isSuspended(PassportAccessKey grant) {
-        return !accessGrantorValidityQueries.holds(grant.getGrantor());
+        return unitOfWork.readOnly(() -> linksOf(grant)).stream()
+                .map(AccessGrantor::of)
+                .noneMatch(accessGrantorValidityQueries::holds);
     }
 
     /** The user takes the grant over, and its key works again. False when it has expired or was revoked. */
     public boolean confirm(String id) {
         RequestOrigin.requireRecentFactor();
         AccessGrantor grantor = accessGrantorValidityQueries.required(unitOfWork.user());
-        return change(id, grant -> grant.passTo(grantor), SecurityEvent.Kind.PASSPORT_GRANTED);
+        return change(
+                id,
+                grant -> linksOf(grant)
+                        .forEach(link -> secretLinkService.passTo(
+                                link, grantor.accountId(), grantor.generation(), grantor.keyLine())),
+                SecurityEvent.Kind.PASSPORT_GRANTED);
     }
 
     /** False when no such grant is in force. */
@@ -141,6 +149,10 @@ public class PassportAccessKeyService {
             });
             return found.isPresent();
         });
+    }
+
+    private List<SecretLink> linksOf(PassportAccessKey grant) {
+        return secretLinkService.listOpen(SecretLinkPurpose.PASSPORT_KEY, List.of(grant.getId()));
     }
 
     private Instant now() {

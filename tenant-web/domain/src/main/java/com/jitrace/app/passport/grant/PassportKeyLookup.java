@@ -1,9 +1,9 @@
 package com.jitrace.app.passport.grant;
 
-import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
-import com.jitrace.app.organisation.grantor.AccessGrantorValidityQueries;
 import com.jitrace.app.organisation.grantor.LongLivedAccessKind;
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
+import com.jitrace.app.organisation.link.SecretLinkService;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.passport.subject.PassportSubject;
@@ -18,31 +18,35 @@ import java.util.Optional;
 @ApplicationScoped
 public class PassportKeyLookup implements LongLivedAccessKind {
     private final Databases databases;
-    private final AccessGrantorValidityQueries accessGrantorValidityQueries;
+
     private final Clock clock;
     private final PassportAccessKeyRepository passportGrantRepository;
+    private final SecretLinkService secretLinkService;
+    private final PassportKeyHandler passportKeyHandler;
 
     @Inject
     PassportKeyLookup(
             Databases databases,
-            AccessGrantorValidityQueries accessGrantorValidityQueries,
             Clock clock,
-            PassportAccessKeyRepository passportGrantRepository) {
+            PassportAccessKeyRepository passportGrantRepository,
+            SecretLinkService secretLinkService,
+            PassportKeyHandler passportKeyHandler) {
         this.databases = databases;
-        this.accessGrantorValidityQueries = accessGrantorValidityQueries;
+
         this.clock = clock;
         this.passportGrantRepository = passportGrantRepository;
+        this.secretLinkService = secretLinkService;
+        this.passportKeyHandler = passportKeyHandler;
     }
 
     /** Empty unless the key's grant is in force, covers the subject, and its grantor holds. */
     public Optional<PassportAudience> audience(String key, PassportSubject subject) {
 
-        return databases
-                .readOnly(
+        return secretLinkService
+                .openAt(subject.brand(), key.strip(), passportKeyHandler)
+                .flatMap(id -> databases.readOnly(
                         subject.brand(),
-                        () -> passportGrantRepository.findByToken(
-                                SecretTokens.sha256(key.strip()), subject.keys(), clock.instant()))
-                .filter(grant -> accessGrantorValidityQueries.holds(grant.getGrantor()))
+                        () -> passportGrantRepository.findCovering(id, subject.keys(), clock.instant())))
                 .map(PassportAccessKey::getAudience);
     }
 
@@ -58,6 +62,14 @@ public class PassportKeyLookup implements LongLivedAccessKind {
 
     @Override
     public List<AccessGrantor> grantors(OrganisationId organisation) {
-        return databases.readOnly(organisation, () -> passportGrantRepository.grantors(clock.instant()));
+        return databases
+                .readOnly(
+                        organisation,
+                        () -> secretLinkService.listOpen(
+                                SecretLinkPurpose.PASSPORT_KEY, passportGrantRepository.ids(clock.instant())))
+                .stream()
+                .map(AccessGrantor::of)
+                .distinct()
+                .toList();
     }
 }

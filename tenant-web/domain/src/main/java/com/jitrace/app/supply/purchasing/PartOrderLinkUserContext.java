@@ -1,13 +1,14 @@
 package com.jitrace.app.supply.purchasing;
 
+import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.UserActionChannel;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.grantor.AccessGrantorValidityQueries;
-import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -21,15 +22,18 @@ class PartOrderLinkUserContext {
     private final AccessGrantorValidityQueries accessGrantorValidityQueries;
     private final OrganisationDirectory organisationDirectory;
     private final CurrentUser user;
+    private final AccountService accountService;
 
     @Inject
     PartOrderLinkUserContext(
             OrganisationDirectory organisationDirectory,
             CurrentUser user,
-            AccessGrantorValidityQueries accessGrantorValidityQueries) {
+            AccessGrantorValidityQueries accessGrantorValidityQueries,
+            AccountService accountService) {
         this.accessGrantorValidityQueries = accessGrantorValidityQueries;
         this.organisationDirectory = organisationDirectory;
         this.user = user;
+        this.accountService = accountService;
     }
 
     AccessGrantor grantor() {
@@ -45,17 +49,20 @@ class PartOrderLinkUserContext {
     }
 
     /** Empty for a partner's party, and for a brand that has left. */
-    Optional<Organisation> brand(String party) {
+    Optional<OrganisationId> brand(String party) {
         return organisationDirectory
                 .partyById(party)
                 .filter(found -> found.tenant().equals(found.organisation())
                         && !organisationDirectory.hasEnded(found.organisation()))
-                .flatMap(found -> organisationDirectory.find(found.organisation()));
+                .map(found -> found.organisation());
     }
 
-    void actFor(Organisation brand, String accountId) {
-        user.actAs(
-                new SignedInUser(accountId, brand.id().value(), "", brand.name(), Set.of(Role.BRAND_USER)),
-                UserActionChannel.REQUEST);
+    /** Returns the name of the account's brand. */
+    Optional<String> actAsGrantor(String accountId) {
+        Optional<SignedInUser> grantor = accountService.byId(accountId);
+        grantor.ifPresent(who -> user.actAs(
+                new SignedInUser(accountId, who.organisationId(), "", who.organisationName(), Set.of(Role.BRAND_USER)),
+                UserActionChannel.REQUEST));
+        return grantor.map(SignedInUser::organisationName);
     }
 }

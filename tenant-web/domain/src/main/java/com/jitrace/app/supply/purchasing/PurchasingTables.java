@@ -11,8 +11,6 @@ class PurchasingTables implements TableOwner {
 
     @Override
     public List<DatabaseTable> tables() {
-        return List.of(
-                DatabaseTable.ofOrganisation("part_order").exported(),
-                DatabaseTable.ofOrganisation("part_order_link").exported());
+        return List.of(DatabaseTable.ofOrganisation("part_order").exported());
     }
 }

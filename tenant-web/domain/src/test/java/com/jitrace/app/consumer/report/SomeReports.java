@@ -17,8 +17,8 @@ public final class SomeReports {
 
     public static ReportWithAttachments file(
             ProblemReportDescription words, Optional<ReportedVerdict> answered, List<byte[]> jpegs, String answer) {
-        ProblemReport report = new ProblemReport(
-                new ProblemReport.Names("0".repeat(32), "0".repeat(64), "K7M2PQ9XYZ"), SUBJECT, words, REPORTED_AT);
+        ProblemReport report =
+                new ProblemReport(new ProblemReport.Names("0".repeat(32), "K7M2PQ9XYZ"), SUBJECT, words, REPORTED_AT);
         if (!answer.isEmpty()) {
             report.become(ProblemReportStatus.CLOSED, answer, REPORTED_AT + LATER_MILLIS);
         }

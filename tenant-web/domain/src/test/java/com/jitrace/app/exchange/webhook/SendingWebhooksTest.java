@@ -17,6 +17,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestPeople;
 import com.jitrace.app.testing.TestReceiver;
 import com.jitrace.app.testing.TestReceiver.Call;
 import com.standardwebhooks.exceptions.WebhookVerificationException;
@@ -116,8 +117,9 @@ class SendingWebhooksTest {
         SignedInUser robbed = BRAND.anotherPerson(Role.BRAND_ADMIN);
         APPLICATION.as(robbed, () -> webhookService.switchOn(hook.id()));
         pass(Duration.ofSeconds(1));
-        var link = (PasswordResetService.Link)
-                asAdmin(() -> APPLICATION.the(PasswordResetService.class).helpColleague(robbed.accountId()));
+        var link = (PasswordResetService.Link) TestPeople.inNewSession(
+                BRAND.person(Role.BRAND_ADMIN),
+                () -> APPLICATION.the(PasswordResetService.class).helpColleague(robbed.accountId()));
         APPLICATION.the(PasswordLinkService.class).choose(link.token(), "seven plain words that nobody else uses");
         assertGoesOnAfter(Webhook.State.ACCESS_ENDED, raise());
     }

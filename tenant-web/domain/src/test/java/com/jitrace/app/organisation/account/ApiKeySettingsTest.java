@@ -3,7 +3,6 @@ package com.jitrace.app.organisation.account;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -27,19 +26,6 @@ class ApiKeySettingsTest {
         assertThatIllegalArgumentException().isThrownBy(() -> new ApiKeySettings("x", Set.of(), Duration.ofDays(1)));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new ApiKeySettings(" ", Set.of(ApiKeyScope.ALL), Duration.ofDays(1)));
-    }
-
-    @Test
-    void anInvitationIsGoodOnceAndForSevenDays() {
-        Invitee guest = new Invitee("anne@helan", "Anne", Set.of(Role.BRAND_USER), false);
-        long end = 1000 + InvitationService.VALID.toMillis();
-        Invitation invitation =
-                new Invitation("id", "hash", new OrganisationId("a".repeat(32)), guest, "by").between(1000, end);
-        assertThat(invitation.openAt(1000)).isTrue();
-        assertThat(invitation.openAt(end)).isFalse();
-        assertThat(invitation.guest()).isEqualTo(guest);
-        invitation.use(2000);
-        assertThat(invitation.openAt(2001)).isFalse();
     }
 
     @Test

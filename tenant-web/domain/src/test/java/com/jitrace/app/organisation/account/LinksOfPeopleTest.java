@@ -9,8 +9,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.goods.code.CodeExportService;
 import com.jitrace.app.organisation.approval.ApprovalService;
+import com.jitrace.app.organisation.session.UserSessionRepository;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestPeople;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -24,6 +26,19 @@ class LinksOfPeopleTest {
 
     private final TeamService teamService = APPLICATION.the(TeamService.class);
     private final InvitationService invitationService = APPLICATION.the(InvitationService.class);
+
+    @Test
+    void aPasswordLinkNeedsASignInWithinTheLastTenMinutes() {
+        SignedInUser helped = TestPeople.colleague(ADMIN, "forgetful@links", Role.BRAND_USER);
+        String session = TestPeople.newSession(ADMIN);
+        APPLICATION.clock().move(UserSessionRepository.RECENT.plusSeconds(1));
+
+        assertThat(TestPeople.inSession(
+                        ADMIN,
+                        session,
+                        () -> APPLICATION.the(PasswordResetService.class).helpColleague(helped.accountId())))
+                .isEqualTo(new PasswordResetService.NoLink("password.link-sign-in"));
+    }
 
     @Test
     void anInvitationNamesItsMakerAndOnlyItsOrganisationWithdrawsIt() {
@@ -145,7 +160,7 @@ class LinksOfPeopleTest {
     }
 
     private static String passwordLink(SignedInUser helper, SignedInUser helped) {
-        return ((PasswordResetService.Link) APPLICATION.as(
+        return ((PasswordResetService.Link) TestPeople.inNewSession(
                         helper,
                         () -> APPLICATION.the(PasswordResetService.class).helpColleague(helped.accountId())))
                 .token();

@@ -2,40 +2,31 @@ package com.jitrace.app.organisation.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.organisation.link.SecretLink;
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class PasswordLinkTest {
-    private static final long MADE = 1_000_000;
-    private static final long ENDS = MADE + PasswordLinkService.VALID.toMillis();
     private final Account anne = account("a", "anne@helan", Role.BRAND_USER);
-    private final PasswordLink link = new PasswordLink("hash", anne, "b".repeat(32), MADE, ENDS);
-
-    @Test
-    void itOpensItsAccountForADayAndOnce() {
-        assertThat(PasswordLinkService.VALID).hasHours(24);
-        assertThat(link.opens(anne, MADE)).isTrue();
-        assertThat(link.opens(anne, ENDS - 1)).isTrue();
-        assertThat(link.opens(anne, ENDS)).isFalse();
-        link.use(MADE);
-        assertThat(link.opens(anne, MADE)).isFalse();
-    }
-
-    @Test
-    void itOpensNoOtherAccount() {
-        assertThat(link.opens(account("c", "wei@helan", Role.BRAND_USER), MADE)).isFalse();
-    }
 
     @Test
     void itIsOverWhenThePasswordWasChangedOrTheAccountDisabled() {
+        SecretLink first = linkOfAnne();
+        assertThat(PasswordLinkHandler.isCurrent(first, anne)).isTrue();
         anne.newPassword("another hash");
-        assertThat(link.opens(anne, MADE)).isFalse();
-        PasswordLink second = new PasswordLink("hash", anne, "b".repeat(32), MADE, ENDS);
-        anne.disable(MADE);
-        assertThat(second.opens(anne, MADE)).isFalse();
-        assertThat(new PasswordLink("hash", anne, "b".repeat(32), MADE, ENDS).opens(anne, MADE))
+        assertThat(PasswordLinkHandler.isCurrent(first, anne)).isFalse();
+        SecretLink second = linkOfAnne();
+        anne.disable(1);
+        assertThat(PasswordLinkHandler.isCurrent(second, anne)).isFalse();
+        assertThat(PasswordLinkHandler.isCurrent(linkOfAnne(), anne))
                 .as("made while the account is disabled")
                 .isFalse();
+    }
+
+    private SecretLink linkOfAnne() {
+        return new SecretLink(
+                "hash", SecretLinkPurpose.PASSWORD, anne.id(), String.valueOf(anne.version()), "", 0, "", 1, false);
     }
 
     @Test

@@ -18,6 +18,7 @@ import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.session.SecondFactorRequiredException;
+import com.jitrace.app.organisation.session.UserSessionRepository;
 import com.jitrace.app.organisation.session.UserSessionStore;
 import com.jitrace.app.supply.recall.RecallApprovalHandler;
 import com.jitrace.app.testing.TestApplication;
@@ -109,7 +110,7 @@ class FactorsIT {
                 .id();
         Tab tab = newcomer("again@factors");
         addApp(tab);
-        APPLICATION.clock().move(SessionAssuranceService.RECENT.plusSeconds(1));
+        APPLICATION.clock().move(UserSessionRepository.RECENT.plusSeconds(1));
         List<Supplier<?>> steps = List.of(
                 () -> codeExportService.askForAll(ref, "csv"),
                 () -> APPLICATION.the(ApprovalService.class).decide(request, true),
@@ -165,7 +166,7 @@ class FactorsIT {
             assertThat(tab.does(() -> secondFactorService.addPasskey("Key", answer)))
                     .isInstanceOf(SecondFactorService.NotChanged.class);
         }
-        APPLICATION.clock().move(SessionAssuranceService.RECENT.plusSeconds(1));
+        APPLICATION.clock().move(UserSessionRepository.RECENT.plusSeconds(1));
         assertThat(addApp(tab)).isEqualTo(new SecondFactorService.NotChanged("factors.sign-in-again"));
     }
 

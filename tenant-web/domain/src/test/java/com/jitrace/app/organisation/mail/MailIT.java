@@ -27,6 +27,7 @@ import com.jitrace.app.organisation.notification.NotificationMailTask;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestPeople;
 import com.jitrace.app.text.Language;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
@@ -64,7 +65,7 @@ class MailIT {
 
     private record Mail(String subject, String plain, String html) {
         String secret() {
-            return plain.strip().replaceFirst("(?s).*=", "");
+            return plain.strip().replaceFirst("(?s).*#", "");
         }
     }
 
@@ -103,7 +104,7 @@ class MailIT {
                 .containsExactly(false, false, true);
         assertThat(last("ida@post.example").subject()).contains("address was changed");
         assertThat(passwordLinkService.login(reset)).isEmpty();
-        PasswordResetService.Link link = (PasswordResetService.Link) APPLICATION.as(
+        PasswordResetService.Link link = (PasswordResetService.Link) TestPeople.inNewSession(
                 ADMIN, () -> APPLICATION.the(PasswordResetService.class).helpColleague(ida.accountId()));
         passwordLinkService.choose(link.token(), PASSWORD);
         assertThat(last(next.address()).subject()).contains("password was replaced");

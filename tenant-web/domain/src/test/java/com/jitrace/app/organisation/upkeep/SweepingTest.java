@@ -73,8 +73,10 @@ class SweepingTest {
                 "file_import (id, kind, options, columns_chosen, file_hash, content, submissions, created_by, created_at, commit_key, job_id)",
                 List.of(List.of("file", "part.records", "{}", "", "", "", "", ACCOUNT, 1, "key", "ofFile")));
         insert(
-                "code_link (job_id, created_by, created_at, token_hash, expires_at)",
-                List.of(List.of("", ACCOUNT, 1, "old", daysAgo(31)), List.of("", ACCOUNT, 1, "young", daysAgo(29))));
+                "secret_link (purpose, subject, created_at, hash, expires_at)",
+                List.of(
+                        List.of("CODE_DOWNLOAD", "", 1, "old", daysAgo(31)),
+                        List.of("CODE_DOWNLOAD", "", 1, "young", daysAgo(29))));
         insert(
                 "refused_attempt (party, first_index, last_index, act, place, holder, ref, attempted_at)",
                 List.of(
@@ -84,7 +86,7 @@ class SweepingTest {
         retentionTask.run(organisation);
 
         assertThat(texts("SELECT id FROM job")).containsExactlyInAnyOrder("young", "ofFile", "waiting");
-        assertThat(texts("SELECT token_hash FROM code_link")).containsExactly("young");
+        assertThat(texts("SELECT hash FROM secret_link")).containsExactly("young");
         assertThat(texts("SELECT ref FROM refused_attempt")).containsExactly("young");
         assertThat(dueAt()).isGreaterThan(now);
     }
@@ -106,19 +108,23 @@ class SweepingTest {
             for (List<Object> secret : secrets) {
                 Sql.of("INSERT INTO api_key (label, account_id, created_at, hash, expires_at) VALUES ('', ?)", secret)
                         .execute(session);
-                Sql.of(
-                                "INSERT INTO password_link (account_version, created_by, account_id, created_at, token_hash, expires_at) VALUES (1, '', ?)",
-                                secret)
-                        .execute(session);
             }
             Sql.insert(
                     session,
-                    "INSERT INTO invitation (login, display_name, created_by, created_at, id, token_hash, organisation_id, roles, expires_at)",
+                    "INSERT INTO secret_link (account_id, subject, created_at, hash, purpose, expires_at)",
                     List.of(
-                            List.of("swept", "", account, 1, "old", "1", staffed, "BRAND_USER", daysAgo(366)),
-                            List.of("swept", "", account, 1, "young", "2", staffed, "BRAND_USER", daysAgo(364)),
-                            List.of("swept", "", account, 1, "operator", "3", staffed, "OPERATOR", daysAgo(366)),
-                            List.of("swept", "", account, 1, "first", "4", empty, "DISTRIBUTOR", daysAgo(366))),
+                            List.of(account, "", 1, "old", "PASSWORD", daysAgo(31)),
+                            List.of(account, "", 1, "young", "PASSWORD", daysAgo(29)),
+                            List.of(account, "deleted", 1, "orphan", "APPLICATION", daysAgo(-1))),
+                    "");
+            Sql.insert(
+                    session,
+                    "INSERT INTO invitation (login, display_name, created_by, created_at, id, organisation_id, roles, expires_at)",
+                    List.of(
+                            List.of("swept", "", account, 1, "old", staffed, "BRAND_USER", daysAgo(366)),
+                            List.of("swept", "", account, 1, "young", staffed, "BRAND_USER", daysAgo(364)),
+                            List.of("swept", "", account, 1, "operator", staffed, "OPERATOR", daysAgo(366)),
+                            List.of("swept", "", account, 1, "first", empty, "DISTRIBUTOR", daysAgo(366))),
                     "");
             Sql.of("UPDATE invitation SET address = 'guest@home.example' WHERE created_by = ?", account)
                     .execute(session);
@@ -129,7 +135,7 @@ class SweepingTest {
 
         assertThat(inControl("SELECT hash FROM api_key WHERE account_id = ?", account))
                 .containsExactly("young");
-        assertThat(inControl("SELECT token_hash FROM password_link WHERE account_id = ?", account))
+        assertThat(inControl("SELECT hash FROM secret_link WHERE account_id = ?", account))
                 .containsExactly("young");
         assertThat(inControl("SELECT id FROM invitation WHERE created_by = ?", account))
                 .containsExactlyInAnyOrder("young", "operator", "first");

@@ -154,7 +154,17 @@ public final class ProblemReportFormPage {
         return address.path();
     }
 
-    /** The address of this page, with the report's token if there is one. */
+    /** The secret of a stored report's link, or "". */
+    public String secret() {
+        return address.token();
+    }
+
+    /** What follows the query in a link to this page. */
+    public String fragment() {
+        return secret().isEmpty() ? "" : "#" + secret();
+    }
+
+    /** The path of this page. */
     public String here() {
         return address.token().isEmpty() ? address.path() : address.statusPath();
     }

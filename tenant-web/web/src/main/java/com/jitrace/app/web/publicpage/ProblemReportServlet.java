@@ -27,7 +27,7 @@ import java.util.Optional;
 
 /**
  * Takes a consumer's report in three steps, without a script, cookie or account: the kind of problem; photos and place; contact data. The second
- * step stores the report and leads to its status page, whose address has a secret token. The third step is on that page and optional.
+ * step stores the report and answers with its status page, which has a secret link. The third step is on that page and optional.
  */
 @WebServlet("/report/*")
 @MultipartConfig(
@@ -60,48 +60,68 @@ public class ProblemReportServlet extends HttpServlet {
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response)
             throws ServletException, IOException {
-        Optional<ProblemReportUrl> address = ProblemReportUrl.ofPath(request.getRequestURI());
+        Optional<ProblemReportUrl> address = addressOf(request);
         if (address.isEmpty()) {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);
-            return;
-        }
-        ProblemReportFormPage page = new ProblemReportFormPage(address.get(), ItemServlet.chosen(request));
-        if (address.get().paper()) {
-            ReportPdfServer.Answered answered = papers.answer(request, response, address.get());
-            if (answered == ReportPdfServer.Answered.HANDED_OUT) {
-                return;
-            } else if (answered == ReportPdfServer.Answered.LATER) {
-                page.refuse(List.of("paper.later"));
-            }
-        }
-        if (address.get().token().isEmpty()) {
+        } else if (address.get().token().isEmpty()) {
+            ProblemReportFormPage page = new ProblemReportFormPage(address.get(), ItemServlet.chosen(request));
             ProblemReportKind.named(text(request, "kind")).ifPresent(page::about);
             page.propose(ItemPageParameters.locationIn(request::getParameter));
+            show(request, response, page);
         } else {
-            Optional<ProblemReport> report = problemReportService.find(
-                    address.get().subject(""), address.get().token());
-            if (report.isEmpty()) {
-                response.sendError(HttpServletResponse.SC_NOT_FOUND);
-                return;
-            }
-            page.show(report.get());
+            showStored(request, response, address.get());
         }
-        show(request, response, page);
     }
 
     @Override
     protected void doPost(HttpServletRequest request, HttpServletResponse response)
             throws ServletException, IOException {
-        Optional<ProblemReportUrl> address = ProblemReportUrl.ofPath(request.getRequestURI());
-        if (address.isEmpty() || address.get().paper()) {
+        Optional<ProblemReportUrl> address = addressOf(request);
+        if (address.isEmpty()) {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);
         } else if (address.get().token().isEmpty()) {
             take(request, response, address.get());
-        } else if (!text(request, "erase").isEmpty()) {
-            erase(request, response, address.get());
-        } else {
+        } else if (request.getParameter("contact") != null) {
             reach(request, response, address.get());
+        } else {
+            if (!text(request, "erase").isEmpty()) {
+                problemReportService.erase(
+                        address.get().subject(""), address.get().token());
+            }
+            showStored(request, response, address.get());
         }
+    }
+
+    private static Optional<ProblemReportUrl> addressOf(HttpServletRequest request) {
+        return ProblemReportUrl.of(request.getRequestURI(), SecretLinkFilter.secretOf(request));
+    }
+
+    private void showStored(HttpServletRequest request, HttpServletResponse response, ProblemReportUrl address)
+            throws ServletException, IOException {
+        ReportPdfServer.Answered answered =
+                address.paper() ? papers.answer(request, response, address) : ReportPdfServer.Answered.NOT_THERE;
+        if (answered != ReportPdfServer.Answered.HANDED_OUT) {
+            showStatus(
+                    request,
+                    response,
+                    address,
+                    answered == ReportPdfServer.Answered.LATER ? List.of("paper.later") : List.of());
+        }
+    }
+
+    /** Answers without a redirect, after which a consumer without scripts would have to paste the link. */
+    private void showStatus(
+            HttpServletRequest request, HttpServletResponse response, ProblemReportUrl address, List<String> faults)
+            throws ServletException, IOException {
+        Optional<ProblemReport> report = problemReportService.find(address.subject(""), address.token());
+        if (report.isEmpty()) {
+            response.sendError(HttpServletResponse.SC_NOT_FOUND);
+            return;
+        }
+        ProblemReportFormPage page = new ProblemReportFormPage(address, ItemServlet.chosen(request));
+        page.show(report.get());
+        page.refuse(faults);
+        show(request, response, page);
     }
 
     private void take(HttpServletRequest request, HttpServletResponse response, ProblemReportUrl address)
@@ -155,7 +175,7 @@ public class ProblemReportServlet extends HttpServlet {
             return;
         }
         if (outcome instanceof ProblemReportService.Reported kept) {
-            go(response, page, kept.token());
+            showStatus(request, response, new ProblemReportUrl(address.code(), kept.token(), false), List.of());
         } else {
             page.refuse(((ProblemReportService.NotReported) outcome).codes());
             response.setStatus(UNPROCESSABLE);
@@ -163,36 +183,13 @@ public class ProblemReportServlet extends HttpServlet {
         }
     }
 
-    private void erase(HttpServletRequest request, HttpServletResponse response, ProblemReportUrl address)
-            throws IOException {
-        if (problemReportService.erase(address.subject(""), address.token())) {
-            go(response, new ProblemReportFormPage(address, ItemServlet.chosen(request)), address.token());
-        } else {
-            response.sendError(HttpServletResponse.SC_NOT_FOUND);
-        }
-    }
-
     private void reach(HttpServletRequest request, HttpServletResponse response, ProblemReportUrl address)
             throws ServletException, IOException {
-        ProblemReportFormPage page = new ProblemReportFormPage(address, ItemServlet.chosen(request));
-        if (problemReportService.reach(address.subject(""), address.token(), text(request, "contact"))) {
-            go(response, page, address.token());
-            return;
+        boolean stored = problemReportService.reach(address.subject(""), address.token(), text(request, "contact"));
+        if (!stored) {
+            response.setStatus(UNPROCESSABLE);
         }
-        Optional<ProblemReport> report = problemReportService.find(address.subject(""), address.token());
-        if (report.isEmpty()) {
-            response.sendError(HttpServletResponse.SC_NOT_FOUND);
-            return;
-        }
-        page.show(report.get());
-        page.refuse(List.of("report.contact-bad"));
-        response.setStatus(UNPROCESSABLE);
-        show(request, response, page);
-    }
-
-    private static void go(HttpServletResponse response, ProblemReportFormPage page, String token) {
-        response.setStatus(HttpServletResponse.SC_SEE_OTHER);
-        response.setHeader("Location", page.path() + "/" + token + "?lang=" + page.language());
+        showStatus(request, response, address, stored ? List.of() : List.of("report.contact-bad"));
     }
 
     /** The photos, with one too many if there are more than a report can have. */

@@ -14,7 +14,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
-/** Serves a report PDF to clients that have the address of its status page. */
+/** Serves a report PDF to clients that have the secret of its link. */
 @ApplicationScoped
 class ReportPdfServer {
     private static final String VERIFIER = "verifier.js";
@@ -55,7 +55,7 @@ class ReportPdfServer {
         Language chosen = ItemServlet.chosen(request);
         Language language = PdfMetadata.canPrint(chosen.script()) ? chosen : Language.ENGLISH;
         ReportPdfRequest.Places places = new ReportPdfRequest.Places(
-                baseUrl.value() + address.statusPath(),
+                baseUrl.value() + address.statusLink(),
                 baseUrl.value() + "/static/" + VERIFIER,
                 files.hash(request.getServletContext(), VERIFIER).hex());
         ProblemReportPdfService.Outcome outcome = problemReportPdfService.make(

@@ -21,18 +21,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Takes a supplier's sheet and certificates for one order, without an account, a cookie or a script. The address has a secret token. */
+/** Takes a supplier's sheet and certificates for one order, by its secret link and without an account. */
 @WebServlet(SupplierUploadLinkService.PATH + "*")
 @MultipartConfig(maxRequestSize = 51L << 20, fileSizeThreshold = 1 << 20)
 public class SupplierSheetServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
     private static final int UNPROCESSABLE = 422;
     private static final int FAULTS_SHOWN_MAX = 50;
-    private static final String TEMPLATE = "/template.csv";
 
     private final transient SupplierUploadLinkService supplierUploadLinkService;
     private final transient SupplierSheetUploadService supplierSheetUploadService;
@@ -52,7 +50,7 @@ public class SupplierSheetServlet extends HttpServlet {
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         Texts texts = ItemServlet.consoleTexts(request);
         Optional<SupplierUploadLinkService.OpenLink> link = open(request);
-        if (link.isPresent() && request.getRequestURI().endsWith(TEMPLATE)) {
+        if (link.isPresent() && request.getParameter("template") != null) {
             response.setContentType("text/csv; charset=utf-8");
             response.setHeader("Content-Disposition", "attachment; filename=\"parts.csv\"");
             response.getOutputStream()
@@ -65,10 +63,9 @@ public class SupplierSheetServlet extends HttpServlet {
     @Override
     protected void doPost(HttpServletRequest request, HttpServletResponse response)
             throws IOException, ServletException {
-        // the link comes first, because reading a parameter stores the uploaded files
-        Optional<SupplierUploadLinkService.OpenLink> link = open(request);
+        Optional<SupplierUploadLinkService.OpenLink> link = isUpload(request) ? open(request) : Optional.empty();
         if (link.isEmpty()) {
-            response.sendError(HttpServletResponse.SC_NOT_FOUND);
+            doGet(request, response);
             return;
         }
         Texts texts = ItemServlet.consoleTexts(request);
@@ -129,15 +126,15 @@ public class SupplierSheetServlet extends HttpServlet {
     }
 
     private static Optional<Part> part(HttpServletRequest request, String name) throws IOException, ServletException {
-        return String.valueOf(request.getContentType()).startsWith("multipart/")
-                ? Optional.ofNullable(request.getPart(name)).filter(part -> part.getSize() > 0)
-                : Optional.empty();
+        return Optional.ofNullable(request.getPart(name)).filter(part -> part.getSize() > 0);
+    }
+
+    private static boolean isUpload(HttpServletRequest request) {
+        return String.valueOf(request.getContentType()).startsWith("multipart/");
     }
 
     private Optional<SupplierUploadLinkService.OpenLink> open(HttpServletRequest request) {
-        return supplierUploadLinkService.open(Objects.requireNonNullElse(request.getPathInfo(), "/")
-                .replace(TEMPLATE, "")
-                .replace("/", ""));
+        return supplierUploadLinkService.open(SecretLinkFilter.secretOf(request));
     }
 
     private void show(
@@ -160,8 +157,8 @@ public class SupplierSheetServlet extends HttpServlet {
                         texts,
                         "links",
                         link.stream().toList(),
-                        "template",
-                        request.getRequestURI() + TEMPLATE,
+                        "secret",
+                        SecretLinkFilter.secretOf(request),
                         "done",
                         done,
                         "faults",

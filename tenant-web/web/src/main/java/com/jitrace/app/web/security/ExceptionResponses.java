@@ -3,6 +3,7 @@ package com.jitrace.app.web.security;
 import com.jitrace.app.json.UnreadableJsonException;
 import com.jitrace.app.limit.NoFreeSlotException;
 import com.jitrace.app.organisation.account.AccessDeniedException;
+import com.jitrace.app.organisation.session.PersonRequiredException;
 import com.jitrace.app.organisation.session.SecondFactorRequiredException;
 import com.jitrace.app.organisation.tenancy.DatabaseDeadline;
 import com.jitrace.app.organisation.tenancy.TransactionConflict;
@@ -62,6 +63,13 @@ final class ExceptionResponses {
                         "SECOND_FACTOR",
                         "Confirm that it is you",
                         "Nothing was done. Show your second factor at /console/confirm.xhtml, then repeat the step."));
+            }
+            if (cause instanceof PersonRequiredException) {
+                return HttpRefusal.of(new Problem(
+                        403,
+                        "PERSON_REQUIRED",
+                        "An API key cannot do this",
+                        "Nothing was done. An administrator must sign in to the console and take this step there."));
             }
             if (cause instanceof NoFreeSlotException) {
                 return busy();

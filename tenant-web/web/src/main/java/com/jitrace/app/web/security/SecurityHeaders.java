@@ -31,8 +31,9 @@ final class SecurityHeaders {
         headers.put("Content-Security-Policy", policy(path, nonce));
         headers.put("X-Content-Type-Options", "nosniff");
         headers.put("X-Frame-Options", isPreview(path) ? "SAMEORIGIN" : "DENY");
-        // Not "no-referrer", with which browsers would send "Origin: null" with our own forms.
-        headers.put("Referrer-Policy", "same-origin");
+        // No path is a referrer, because it may hold a code or the secret of an old link. With "no-referrer",
+        // browsers would send "Origin: null" with our own forms.
+        headers.put("Referrer-Policy", "strict-origin");
         headers.put("Permissions-Policy", PERMISSIONS);
         headers.put("Cross-Origin-Opener-Policy", "same-origin");
         headers.put("Cross-Origin-Resource-Policy", path.startsWith("/chain/") ? "cross-origin" : "same-origin");

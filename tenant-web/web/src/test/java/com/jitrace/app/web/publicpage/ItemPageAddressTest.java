@@ -43,14 +43,16 @@ class ItemPageAddressTest {
     @Test
     void aReportHasAStatusPageAndAPaperForWhoeverKnowsItsToken() {
         String token = "0f".repeat(16);
-        ProblemReportUrl paper = ProblemReportUrl.ofPath("/report/01/09506000134352/21/ABC/" + token + "/evidence.pdf")
-                .orElseThrow();
+        String report = "/report/01/09506000134352/21/ABC";
+        ProblemReportUrl paper =
+                ProblemReportUrl.of(report + "/evidence.pdf", token).orElseThrow();
         assertThat(paper.paper()).isTrue();
-        assertThat(paper.token()).isEqualTo(token);
-        assertThat(paper.statusPath()).isEqualTo("/report/01/09506000134352/21/ABC/" + token);
-        assertThat(ProblemReportUrl.ofPath(paper.statusPath())).get().returns(false, ProblemReportUrl::paper);
-        assertThat(ProblemReportUrl.ofPath(paper.paperPath())).contains(paper);
-        assertThat(ProblemReportUrl.ofPath("/report/01/09506000134352/21/ABC/evidence.pdf"))
+        assertThat(paper.statusLink()).isEqualTo(report + "/status#" + token);
+        assertThat(ProblemReportUrl.of(paper.statusPath(), token)).get().returns(false, ProblemReportUrl::paper);
+        assertThat(ProblemReportUrl.of(report + "/" + token + "/evidence.pdf", token))
+                .as("as earlier releases gave it out")
+                .contains(paper);
+        assertThat(ProblemReportUrl.of(report + "/evidence.pdf", ""))
                 .as("no paper without a token")
                 .isEmpty();
     }

@@ -4,17 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.link.SecretLinkService;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.RestoredLinkOwner;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.Reply;
 import com.jitrace.app.web.testing.SampleFiles;
 import com.jitrace.app.web.testing.TestBrand;
-import jakarta.enterprise.inject.spi.CDI;
 import jakarta.json.JsonObject;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.Map;
@@ -46,8 +44,8 @@ class OrderLinksIT {
     @Test
     void itsSheetReachesTheGateAndTheLinkEndsWithTheDelivery() {
         String link = link(BRAND.user);
-        assertThat(ApiClient.VISITOR.get(link).expect(200).text()).contains("PO &lt;7&gt;", foundry.name());
-        assertThat(ApiClient.VISITOR.get(link + "/template.csv").text())
+        assertThat(ApiClient.VISITOR.open(link).expect(200).text()).contains("PO &lt;7&gt;", foundry.name());
+        assertThat(ApiClient.VISITOR.open(link, "&template=csv").text())
                 .endsWith("serial,lot,certificate,wall [mm]\r\n");
 
         assertThat(send(link, "L-1,H1,twelve,", ",H1,12,").expect(422).text())
@@ -68,18 +66,33 @@ class OrderLinksIT {
     }
 
     @Test
+    void theRequestLineOpensNothingAndAPastedOrOldAddressOpensTheOrder() {
+        String link = link(BRAND.user);
+        assertThat(link).startsWith("/supplier-sheet/#");
+
+        assertThat(ApiClient.VISITOR.get("/supplier-sheet/").expect(200).text())
+                .contains("secret-link.js", "paste-link")
+                .doesNotContain(foundry.name());
+        assertThat(ApiClient.VISITOR
+                        .open("/supplier-sheet/#https://trace.example" + link)
+                        .text())
+                .contains(foundry.name());
+        assertThat(ApiClient.VISITOR.get(link.replace("#", "")).expect(200).text())
+                .contains(foundry.name(), "data-address=\"" + link.replace("#", "?lang=en#"))
+                .doesNotContain(link.replace("#", ""));
+    }
+
+    @Test
     void aRestoreEndsTheLink() {
         String link = link(BRAND.user);
-        ApiClient.VISITOR.get(link).expect(200);
+        ApiClient.VISITOR.open(link).expect(200);
 
         APPLICATION.the(Databases.class).inTransaction(BRAND.organisation.id(), () -> {
-            CDI.current()
-                    .select(RestoredLinkOwner.class)
-                    .forEach(links -> links.endAfterRestore(APPLICATION.clock().millis()));
+            APPLICATION.the(SecretLinkService.class).endAfterRestore();
             return true;
         });
 
-        ApiClient.VISITOR.get(link).expect(404);
+        ApiClient.VISITOR.open(link).expect(404);
     }
 
     @Test
@@ -87,26 +100,26 @@ class OrderLinksIT {
         String replaced = link(BRAND.user);
         SignedInUser buyer = BRAND.organisation.anotherPerson(Role.BRAND_USER);
         String ofBuyer = link(ApiClient.of(buyer));
-        ApiClient.VISITOR.get(replaced).expect(404);
-        ApiClient.VISITOR.get(ofBuyer).expect(200);
+        ApiClient.VISITOR.open(replaced).expect(404);
+        ApiClient.VISITOR.open(ofBuyer).expect(200);
 
         BRAND.admin.post("people/" + buyer.accountId() + "/disablings", Body.EMPTY);
-        ApiClient.VISITOR.get(ofBuyer).expect(404);
+        ApiClient.VISITOR.open(ofBuyer).expect(404);
 
         String last = link(BRAND.user);
         TestBrand.shared().admin.post(order + "/links", Body.EMPTY).expect(404);
         foundry.revoke();
-        assertThat(ApiClient.VISITOR.get(last).expect(404).text())
+        assertThat(ApiClient.VISITOR.open(last).expect(404).text())
                 .contains("This link has ended")
                 .doesNotContain(foundry.name());
     }
 
     private String link(ApiClient person) {
-        return URI.create(person.post(order + "/links", Body.EMPTY)
-                        .expect(200)
-                        .object()
-                        .getString("url"))
-                .getPath();
+        return person.post(order + "/links", Body.EMPTY)
+                .expect(200)
+                .object()
+                .getString("url")
+                .replaceFirst("https?://[^/]+", "");
     }
 
     private static Reply send(String link, String... rows) {
@@ -114,10 +127,14 @@ class OrderLinksIT {
         String archive = files.isEmpty()
                 ? ""
                 : new String(SampleFiles.zip(StandardCharsets.UTF_8, files), StandardCharsets.ISO_8859_1);
-        String form = part("sheet", TestFoundry.HEADER + "\n" + String.join("\n", rows)) + part("archive", archive)
-                + "--boundary--\r\n";
+        String secret = "--boundary\r\nContent-Disposition: form-data; name=\"secret\"\r\n\r\n"
+                + link.replaceFirst(".*#", "") + "\r\n";
+        String form = secret + part("sheet", TestFoundry.HEADER + "\n" + String.join("\n", rows))
+                + part("archive", archive) + "--boundary--\r\n";
         return ApiClient.VISITOR.upload(
-                link, "multipart/form-data; boundary=boundary", form.getBytes(StandardCharsets.ISO_8859_1));
+                link.replaceFirst("#.*", ""),
+                "multipart/form-data; boundary=boundary",
+                form.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     private static String part(String name, String content) {

@@ -53,14 +53,14 @@ class RightsEndIT {
                     },
                     Set.of("key", "key made with the key")),
             new Ending("reset", RightsEndIT::reset, Set.of()),
-            // these two are not made with a key
+            // these are not made with a key
             new Ending(
                     "key revoked",
                     ways -> ways.brand
                             .admin
                             .send("POST", "people/keys/" + ways.keyId + "/revocations")
                             .expect(204),
-                    Set.of("session", "provider")),
+                    Set.of("session", "provider", "password link")),
             // a provider has no term
             new Ending("expired", ways -> APPLICATION.clock().move(BEYOND_ALL_TERMS), Set.of("provider")),
             // authorities must be able to read a passport when its maker is gone
@@ -195,26 +195,27 @@ class RightsEndIT {
     }
 
     private static void change(WaysToAct ways, String step) {
-        ways.brand
-                .admin
+        administrator(ways)
                 .send("POST", "people/" + ways.person.accountId() + "/" + step)
                 .expect(204);
     }
 
     private static void giveRole(WaysToAct ways, Role role) {
-        ways.brand
-                .admin
+        administrator(ways)
                 .post("people/" + ways.person.accountId() + "/roles", Body.of("roles", List.of(role.name())))
                 .expect(204);
     }
 
     private static void reset(WaysToAct ways) {
-        JsonObject link = ways.brand
-                .admin
+        JsonObject link = administrator(ways)
                 .send("POST", "password-links/accounts/" + ways.person.accountId())
                 .expect(201)
                 .object();
         APPLICATION.the(PasswordLinkService.class).choose(WaysToAct.token(link), TestPeople.PASSWORD);
+    }
+
+    private static ApiClient administrator(WaysToAct ways) {
+        return ApiClient.inNewSession(ways.brand.organisation.person(Role.BRAND_ADMIN));
     }
 
     private static void leave(WaysToAct ways) {

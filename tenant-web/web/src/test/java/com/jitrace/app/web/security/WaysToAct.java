@@ -126,22 +126,24 @@ final class WaysToAct implements AutoCloseable {
     private Way passwordLink() {
         String path = "password-links/accounts/"
                 + brand.organisation.person(Role.CLERK).accountId();
-        String token = token(made(path, Body.EMPTY));
+        String token = token(
+                ApiClient.inNewSession(person).send("POST", path).expect(201).object());
         return new Way(
                 "password link",
                 () -> APPLICATION.the(PasswordLinkService.class).login(token).isPresent(),
-                () -> brand.admin.send("POST", path));
+                () -> ApiClient.inNewSession(brand.organisation.person(Role.BRAND_ADMIN))
+                        .send("POST", path));
     }
 
     static String token(JsonObject passwordLink) {
-        return passwordLink.getString("page").replaceFirst(".*token=", "");
+        return passwordLink.getString("page").replaceFirst(".*#", "");
     }
 
     private Way invitation() {
         String login = "guest-" + person.accountId();
         String token = made(
                         "people/invitations",
-                        Body.of("login", login).and("name", "Guest").and("roles", List.of("BRAND_ADMIN")))
+                        Body.of("login", login).and("name", "Guest").and("roles", List.of("BRAND_USER")))
                 .getString("token");
         return new Way(
                 "invitation",

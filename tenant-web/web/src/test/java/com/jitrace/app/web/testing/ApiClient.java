@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.ApiKeyIssuer;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestPeople;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -42,6 +43,26 @@ public final class ApiClient {
                 .the(ApiKeyIssuer.class)
                 .issue(accountService.login(person.accountId()), "test", Duration.ofDays(365));
         return VISITOR.with("Authorization", "Bearer " + key);
+    }
+
+    /** Stands for the browser of a person who has just signed in. */
+    public static ApiClient inNewSession(SignedInUser person) {
+        return VISITOR.with(ContainerRequests.SESSION_HEADER, TestPeople.newSession(person));
+    }
+
+    /** Opens a secret link as its page's script does: posts the part after {@code #} to the part before it. */
+    public Reply open(String link) {
+        return open(link, "");
+    }
+
+    /** @param fields more fields of the form, each after an ampersand */
+    public Reply open(String link, String fields) {
+        int sign = link.indexOf('#');
+        return send(
+                "POST",
+                link.substring(0, sign),
+                "application/x-www-form-urlencoded",
+                "secret=" + link.substring(sign + 1) + fields);
     }
 
     /** A copy that sends this header too. */

@@ -1,7 +1,11 @@
 package com.jitrace.app.web.testing;
 
+import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.SignedInPrincipal;
+import com.jitrace.app.organisation.factor.SessionAssuranceService;
+import com.jitrace.app.organisation.session.UserSessionStore;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.web.security.SessionTrust;
 import com.jitrace.app.web.security.signin.CallerAuthentication;
 import jakarta.security.enterprise.AuthenticationStatus;
 import jakarta.security.enterprise.authentication.mechanism.http.HttpMessageContextWrapper;
@@ -19,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Does what a server does before the first filter: opens the request's beans, and asks the product who the caller is. */
 final class ContainerRequests extends HttpFilter {
+    /** Names a kept session, because this server has no sign-in page. */
+    static final String SESSION_HEADER = "X-Test-Session";
+
     private static final long serialVersionUID = 1L;
     private static final int DRAINED_BYTES_MAX = 16 << 20;
 
@@ -30,6 +37,16 @@ final class ContainerRequests extends HttpFilter {
             application.the(ContainerServices.class).begin(request);
             Login login = new Login();
             application.the(CallerAuthentication.class).validateRequest(request, response, login);
+            String session = request.getHeader(SESSION_HEADER);
+            if (session != null && new SessionTrust(session, SessionAssuranceService.Level.FULL).admits(request)) {
+                String account = application
+                        .the(UserSessionStore.class)
+                        .find(session)
+                        .orElseThrow()
+                        .accountId();
+                login.caller = new SignedInPrincipal(
+                        application.the(AccountService.class).byId(account).orElseThrow());
+            }
             if (login.caller instanceof SignedInPrincipal known) {
                 open.signIn(known.signedIn());
             }

@@ -4,6 +4,7 @@ import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.monitoring.PublicDeadlineFilter;
 import com.jitrace.app.web.publicpage.BrandDomainFilter;
 import com.jitrace.app.web.publicpage.DomainVerificationFileFilter;
+import com.jitrace.app.web.publicpage.SecretLinkFilter;
 import com.jitrace.app.web.rest.RestApplication;
 import com.jitrace.app.web.security.IdempotencyFilter;
 import com.jitrace.app.web.security.SecurityFilter;
@@ -85,6 +86,8 @@ final class TestSite {
         web.addFilter(application.the(BrandDomainFilter.class), "/*", requests);
         web.addFilter(application.the(SupportAccessFilter.class), "/api/*", requests);
         web.addFilter(application.the(SecurityFilter.class), "/*", requests);
+        web.addFilter(application.the(SecretLinkFilter.class), "/supplier-sheet/*", requests);
+        web.addFilter(application.the(SecretLinkFilter.class), "/report/*", requests);
         web.addFilter(application.the(ReadModelCatchUpFilter.class), "/api/*", requests);
         web.addFilter(application.the(ReadModelCatchUpFilter.class), "/epcis/*", requests);
         web.addFilter(application.the(IdempotencyFilter.class), "/api/*", requests);

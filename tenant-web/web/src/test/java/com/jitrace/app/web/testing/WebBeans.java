@@ -15,6 +15,7 @@ import com.jitrace.app.web.publicpage.ItemServlet;
 import com.jitrace.app.web.publicpage.MediaServlet;
 import com.jitrace.app.web.publicpage.PassportLinks;
 import com.jitrace.app.web.publicpage.PassportServlet;
+import com.jitrace.app.web.publicpage.SecretLinkFilter;
 import com.jitrace.app.web.publicpage.SupplierSheetServlet;
 import com.jitrace.app.web.publicpage.ThirdPartyCodeLookup;
 import com.jitrace.app.web.publicpage.script.LanguageFileServlet;
@@ -74,6 +75,7 @@ public final class WebBeans implements Extension {
             AnonymousRateLimits.class,
             CallerAuthentication.class,
             CodeGuessLimiter.class,
+            SecretLinkFilter.class,
             HiddenCodeLimiter.class,
             IdempotencyFilter.class,
             ReadModelCatchUpFilter.class,

@@ -3,8 +3,10 @@ package com.jitrace.app.web.console.account;
 import com.jitrace.app.goods.catalogue.ApplicantProductService;
 import com.jitrace.app.goods.catalogue.MinimalProductForm;
 import com.jitrace.app.governance.ApplicantStatusService;
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.web.console.form.SaveResultMessages;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -22,19 +24,22 @@ public class ApplicantProductsBean {
     private final ApplicantStatusService applicantStatusService;
     private final SaveResultMessages saveResultMessages;
     private final PageAddress pageAddress;
+    private final ConsolePageContext consolePageContext;
 
     @Inject
     ApplicantProductsBean(
             ApplicantStatusService applicantStatusService,
             SaveResultMessages saveResultMessages,
-            PageAddress pageAddress) {
+            PageAddress pageAddress,
+            ConsolePageContext consolePageContext) {
         this.applicantStatusService = applicantStatusService;
         this.saveResultMessages = saveResultMessages;
         this.pageAddress = pageAddress;
+        this.consolePageContext = consolePageContext;
     }
 
     public List<MinimalProductForm> all() {
-        return applicantStatusService.products(pageAddress.text("key"));
+        return applicantStatusService.products(consolePageContext.linkSecret());
     }
 
     public int most() {
@@ -43,17 +48,19 @@ public class ApplicantProductsBean {
 
     public @Nullable String keep() {
         return tell(applicantStatusService.prepare(
-                pageAddress.text("key"), new MinimalProductForm(gtin, name, description)));
+                consolePageContext.linkSecret(), new MinimalProductForm(gtin, name, description)));
     }
 
     public @Nullable String remove() {
-        applicantStatusService.removeProduct(pageAddress.text("key"), pageAddress.text("row"));
+        applicantStatusService.removeProduct(consolePageContext.linkSecret(), pageAddress.text("row"));
         return tell(List.of());
     }
 
     private @Nullable String tell(List<FieldFault> faults) {
-        return saveResultMessages.tell(
-                "application?key=" + pageAddress.encoded(pageAddress.text("key")), "prepare.saved", faults);
+        return faults.isEmpty()
+                ? consolePageContext.goToLink(
+                        SecretLinkPurpose.APPLICATION, consolePageContext.linkSecret(), "prepare.saved")
+                : saveResultMessages.refuse(faults);
     }
 
     public String getGtin() {

@@ -3,6 +3,7 @@ package com.jitrace.app.web.console.account;
 import com.jitrace.app.governance.ApplicantStatusService;
 import com.jitrace.app.governance.ApplicantStatusService.Stage;
 import com.jitrace.app.governance.BrandApplication;
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import jakarta.enterprise.context.RequestScoped;
@@ -122,7 +123,7 @@ public class ApplicationStatusPage {
 
     /** The address of this page, which the applicant should keep. */
     public String address() {
-        return consolePageContext.site() + "/console/application.xhtml?key=" + getKey();
+        return consolePageContext.site() + SecretLinkPurpose.APPLICATION.address(getKey());
     }
 
     public @Nullable String look() {
@@ -133,7 +134,7 @@ public class ApplicationStatusPage {
         standing = applicantStatusService.prove(getKey());
         return stage().equals(Stage.RECEIVED.name())
                 ? consolePageContext.refuse(consolePageContext.say("application.not-found"))
-                : go("application.found");
+                : consolePageContext.goToLink(SecretLinkPurpose.APPLICATION, getKey(), "application.found");
     }
 
     public @Nullable String open() {
@@ -144,16 +145,13 @@ public class ApplicationStatusPage {
         ApplicantStatusService.Opening outcome = applicantStatusService.open(getKey(), login);
         return outcome instanceof ApplicantStatusService.NotInvited not
                 ? consolePageContext.refuse(consolePageContext.say(not.code()))
-                : "/console/join.xhtml?faces-redirect=true&token=" + ((ApplicantStatusService.Invited) outcome).token();
+                : consolePageContext.goToLink(
+                        SecretLinkPurpose.INVITATION, ((ApplicantStatusService.Invited) outcome).token());
     }
 
-    private String go(String notice) {
-        return consolePageContext.go("application", notice) + "&key=" + getKey();
-    }
-
-    /** Read from the request itself, from the address or the form: which fields the page has depends on it before Faces reads them. */
+    /** Read from the request itself, from the link or the form: which fields the page has depends on it before Faces reads them. */
     public String getKey() {
-        return consolePageContext.parameter("key");
+        return consolePageContext.linkSecret();
     }
 
     public String getLogin() {

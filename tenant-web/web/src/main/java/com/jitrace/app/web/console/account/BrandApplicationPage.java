@@ -5,6 +5,7 @@ import com.jitrace.app.governance.BrandApplicationService;
 import com.jitrace.app.governance.customer.LicencePlan;
 import com.jitrace.app.governance.customer.PublicLicenceUsageService;
 import com.jitrace.app.organisation.domainvalidation.DomainName;
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.organisation.mail.MailRecipient;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
@@ -106,7 +107,7 @@ public class BrandApplicationPage {
                 ? brandApplicationService.applyAsPartner(wish, to)
                 : brandApplicationService.apply(wish, to);
         if (outcome instanceof BrandApplicationService.Applied applied) {
-            return consolePageContext.go("application", "application.keep") + "&key=" + applied.key();
+            return consolePageContext.goToLink(SecretLinkPurpose.APPLICATION, applied.key(), "application.keep");
         }
         ((BrandApplicationService.NotApplied) outcome).codes().forEach(this::mark);
         return null;

@@ -33,7 +33,7 @@ public abstract class PasswordLinkForm {
 
     /** Read from the request itself, from the link or the form: whether the page has the form depends on it before Faces reads any field. */
     public String getToken() {
-        return consolePageContext.parameter("token");
+        return consolePageContext.linkSecret();
     }
 
     public String getPassword() {

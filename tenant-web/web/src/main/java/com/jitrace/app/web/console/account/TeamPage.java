@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.PasswordResetService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.TeamService;
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.organisation.mail.MailRecipient;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
@@ -117,7 +118,7 @@ public class TeamPage {
         }
         TeamService.Change outcome = teamService.invite(login.trim(), name.trim(), chosen(), to);
         if (outcome instanceof TeamService.Invited invited) {
-            link = consolePageContext.site() + "/console/join.xhtml?token=" + invited.token();
+            link = consolePageContext.site() + SecretLinkPurpose.INVITATION.address(invited.token());
             return null;
         }
         return told(outcome, "team.mailed");
@@ -147,7 +148,7 @@ public class TeamPage {
         PasswordResetService.Help outcome = passwordResetService.helpColleague(id);
         if (outcome instanceof PasswordResetService.Link made) {
             helped = made.login();
-            passwordLink = consolePageContext.site() + "/console/password.xhtml?token=" + made.token();
+            passwordLink = consolePageContext.site() + SecretLinkPurpose.PASSWORD.address(made.token());
             return null;
         }
         return consolePageContext.refuse(consolePageContext.say(((PasswordResetService.NoLink) outcome).code()));

@@ -5,6 +5,7 @@ import com.jitrace.app.goods.code.CodeDownloadService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.job.Job;
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.web.console.form.ItemNumberIndexConverter;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
@@ -70,7 +71,7 @@ public class CodeExportsPage {
     public @Nullable String makeLink(String job) {
         return switch (codeDownloadService.link(job)) {
             case CodeDownloadService.Linked made -> {
-                link = "/api/v1/exports/links/" + made.token();
+                link = SecretLinkPurpose.CODE_DOWNLOAD.address(made.token());
                 yield null;
             }
             case CodeDownloadService.TooMany used -> refuse("export.too-many-links");

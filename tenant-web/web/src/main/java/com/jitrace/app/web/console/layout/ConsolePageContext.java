@@ -3,6 +3,7 @@ package com.jitrace.app.web.console.layout;
 import com.jitrace.app.insight.stock.OrganisationFeaturesInUseQueries;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.MinuteFormat;
@@ -24,6 +25,10 @@ import jakarta.inject.Named;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpSession;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -131,6 +136,29 @@ public class ConsolePageContext {
         session.setAttribute(NOTICE, say(key, values));
         return "/console/" + (page.contains("?") ? page.replace("?", ".xhtml?") + "&" : page + ".xhtml?")
                 + "faces-redirect=true";
+    }
+
+    /** Goes to the page of a secret link. An outcome of Faces would lose the part after {@code #}. */
+    public @Nullable String goToLink(SecretLinkPurpose purpose, String secret) {
+        try {
+            FacesContext.getCurrentInstance()
+                    .getExternalContext()
+                    .redirect(purpose.address(URLEncoder.encode(secret, StandardCharsets.UTF_8)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return null;
+    }
+
+    /** The same, and shows a message there. */
+    public @Nullable String goToLink(SecretLinkPurpose purpose, String secret, String key) {
+        request().getSession(true).setAttribute(NOTICE, say(key));
+        return goToLink(purpose, secret);
+    }
+
+    /** The secret of the link that opened this page, or "". */
+    public String linkSecret() {
+        return parameter("secret");
     }
 
     /** The message for this page. It is removed from the session, but stays available for this request. */

@@ -2,6 +2,7 @@ package com.jitrace.app.web.console.operator;
 
 import com.jitrace.app.governance.LicenceOverviewService;
 import com.jitrace.app.organisation.account.PasswordResetService;
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -88,7 +89,7 @@ public class OrganisationsPage {
         if (outcome instanceof PasswordResetService.Link made) {
             helped = made.login();
             pending = made.pending();
-            link = consolePageContext.site() + "/console/password.xhtml?token=" + made.token();
+            link = consolePageContext.site() + SecretLinkPurpose.PASSWORD.address(made.token());
             return null;
         }
         return consolePageContext.refuse(consolePageContext.say(((PasswordResetService.NoLink) outcome).code()));

@@ -4,6 +4,7 @@ import com.jitrace.app.governance.BrandAdminInvitationService;
 import com.jitrace.app.governance.GovernanceProposal;
 import com.jitrace.app.governance.ProposalService;
 import com.jitrace.app.governance.ValidatorChangeService;
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -128,7 +129,7 @@ public class ProposalsPage {
     }
 
     private String address(String token) {
-        return consolePageContext.site() + "/console/join.xhtml?token=" + token;
+        return consolePageContext.site() + SecretLinkPurpose.INVITATION.address(token);
     }
 
     /** The link for a new brand's first administrator; shown only in this answer. */

@@ -9,6 +9,7 @@ import com.jitrace.app.governance.tier.PartnerAdmitter;
 import com.jitrace.app.governance.tier.PartnerAdmitterFinder;
 import com.jitrace.app.governance.tier.PartnerForm;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -116,7 +117,7 @@ public class NewPartnerBean {
     }
 
     private @Nullable String show(String token) {
-        link = consolePageContext.site() + "/console/join.xhtml?token=" + token;
+        link = consolePageContext.site() + SecretLinkPurpose.INVITATION.address(token);
         details.show(PartnerDetails.NONE);
         name = "";
         login = "";

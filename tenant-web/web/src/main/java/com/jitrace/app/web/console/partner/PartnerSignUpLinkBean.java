@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.governance.tier.PartnerSignUpLinkService;
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -24,7 +25,7 @@ public class PartnerSignUpLinkBean {
     public @Nullable String renew(String party) {
         return switch (partnerSignUpLinkService.renew(party)) {
             case PartnerSignUpLinkService.Linked linked -> {
-                link = consolePageContext.site() + "/console/join.xhtml?token=" + linked.token();
+                link = consolePageContext.site() + SecretLinkPurpose.INVITATION.address(linked.token());
                 yield null;
             }
             case PartnerSignUpLinkService.NotLinked not ->

@@ -2,7 +2,6 @@ package com.jitrace.app.web.console.passport;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.passport.grant.PassportAccessKey;
 import com.jitrace.app.passport.grant.PassportAccessKeyService;
 import com.jitrace.app.web.console.form.SaveResultMessages;
@@ -30,7 +29,7 @@ public class PassportAccessKeysPage {
     private String subject = "";
     private String days = "365";
     private String key = "";
-    private final Map<AccessGrantor, Boolean> suspended = new HashMap<>();
+    private final Map<String, Boolean> suspended = new HashMap<>();
     private @Nullable List<PassportAccessKey> grants;
 
     @Inject
@@ -80,7 +79,7 @@ public class PassportAccessKeysPage {
     }
 
     public boolean isSuspended(PassportAccessKey grant) {
-        return suspended.computeIfAbsent(grant.getGrantor(), grantor -> passportAccessKeyService.isSuspended(grant));
+        return suspended.computeIfAbsent(grant.getId(), id -> passportAccessKeyService.isSuspended(grant));
     }
 
     public String confirm(String id) {

@@ -4,6 +4,7 @@ import com.jitrace.app.goods.code.CodeDownloadService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.FileDownloads;
@@ -93,7 +94,7 @@ public class CodeExportsResource {
     public Response link(@PathParam("job") String job) {
         CodeDownloadService.Linking outcome = codeDownloadService.link(job);
         if (outcome instanceof CodeDownloadService.Linked linked) {
-            String href = "/api/v1/exports/links/" + linked.token();
+            String href = SecretLinkPurpose.CODE_DOWNLOAD.address(linked.token());
             return Response.created(URI.create(href))
                     .entity(new ExportLink(href, linked.expiresAt()))
                     .build();

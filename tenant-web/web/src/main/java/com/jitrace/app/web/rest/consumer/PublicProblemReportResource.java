@@ -9,6 +9,7 @@ import com.jitrace.app.consumer.reportpdf.VerdictSnapshotService;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Languages;
+import com.jitrace.app.web.publicpage.ProblemReportUrl;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.Problem;
@@ -59,10 +60,12 @@ public class PublicProblemReportResource {
     public record ConsumerReportReceipt(
             String reference,
 
-            @Schema(description = "The address of the report's status page")
+            @Schema(description = "The secret link to the report's status page")
             String status,
 
-            @Schema(description = "The address of the report as a PDF")
+            @Schema(
+                    description =
+                            "The secret link to the report as a PDF. A program posts the part after `#` as the form field `secret`")
             String evidence) {}
 
     @Inject
@@ -119,9 +122,9 @@ public class PublicProblemReportResource {
                             .toList());
         }
         ProblemReportService.Reported kept = (ProblemReportService.Reported) outcome;
-        String status = "/report/01/" + gtin + "/21/" + serial + "/" + kept.token();
+        ProblemReportUrl link = ProblemReportUrl.ofStored(gtin, serial, kept.token());
         return Response.status(Response.Status.CREATED)
-                .entity(new ConsumerReportReceipt(kept.reference(), status, status + "/evidence.pdf"))
+                .entity(new ConsumerReportReceipt(kept.reference(), link.statusLink(), link.paperLink()))
                 .build();
     }
 }

@@ -8,6 +8,7 @@ import com.jitrace.app.governance.BrandApplicationForm;
 import com.jitrace.app.governance.BrandApplicationService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.web.rest.MailFields;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
@@ -201,7 +202,7 @@ public class BrandApplicationsResource {
                         applied.reference(),
                         applied.token(),
                         applied.key(),
-                        "/console/application.xhtml?key=" + applied.key()))
+                        SecretLinkPurpose.APPLICATION.address(applied.key())))
                 .build();
     }
 

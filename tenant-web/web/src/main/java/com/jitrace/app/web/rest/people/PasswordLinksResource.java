@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.PasswordResetService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.SecretText;
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import jakarta.enterprise.context.RequestScoped;
@@ -24,6 +25,9 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @Produces("application/json")
 @RequestScoped
 public class PasswordLinksResource {
+    private static final String PERSON =
+            "Needs a session with a sign-in or second factor within the last ten minutes. An API key gets 403.";
+
     public record PasswordLinkAnswer(
             @Schema(description = "The account's sign-in name")
             String login,
@@ -40,7 +44,10 @@ public class PasswordLinksResource {
     @POST
     @Path("accounts/{id}")
     @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
-    @Operation(operationId = "createPasswordLink", summary = "Create a password link for a colleague")
+    @Operation(
+            operationId = "createPasswordLink",
+            summary = "Create a password link for a colleague",
+            description = PERSON)
     @APIResponseSchema(value = PasswordLinkAnswer.class, responseCode = "201")
     public Response helpColleague(@PathParam("id") String id) {
         return answer(passwordResetService.helpColleague(id));
@@ -51,7 +58,8 @@ public class PasswordLinksResource {
     @Allowed(Role.OPERATOR)
     @Operation(
             operationId = "createAdministratorPasswordLink",
-            summary = "Create a password link for an only administrator")
+            summary = "Create a password link for an only administrator",
+            description = PERSON)
     @APIResponseSchema(value = PasswordLinkAnswer.class, responseCode = "201")
     public Response helpLastAdministrator(@PathParam("id") String id) {
         return answer(passwordResetService.helpLastAdministrator(RequestValidation.organisation(id)));
@@ -60,7 +68,7 @@ public class PasswordLinksResource {
     @POST
     @Path("organisations/{id}/confirmations")
     @Allowed(Role.OPERATOR)
-    @Operation(operationId = "confirmPasswordLink", summary = "Confirm another operator's link")
+    @Operation(operationId = "confirmPasswordLink", summary = "Confirm another operator's link", description = PERSON)
     @APIResponse(responseCode = "204", description = "The link works now")
     public Response confirm(@PathParam("id") String id) {
         return passwordResetService
@@ -81,7 +89,7 @@ public class PasswordLinksResource {
         PasswordResetService.Link link = (PasswordResetService.Link) help;
         return Response.status(Response.Status.CREATED)
                 .entity(new PasswordLinkAnswer(
-                        link.login(), new SecretText("/console/password.xhtml?token=" + link.token()), link.pending()))
+                        link.login(), new SecretText(SecretLinkPurpose.PASSWORD.address(link.token())), link.pending()))
                 .build();
     }
 }

@@ -47,7 +47,8 @@ class OwnersRestIT {
                         path(0, "reports"), Body.of("kind", "OPENED").and("shop", "Corner"))
                 .expect(201)
                 .object();
-        assertThat(receipt.getString("evidence")).isEqualTo(receipt.getString("status") + "/evidence.pdf");
+        assertThat(receipt.getString("evidence"))
+                .isEqualTo(receipt.getString("status").replace("/status#", "/evidence.pdf#"));
         JsonObject listed = BRAND.admin.list("reports").stream()
                 .filter(row -> row.getString("reference").equals(receipt.getString("reference")))
                 .findFirst()

@@ -81,7 +81,7 @@ class SupportAccessIT {
         SignedInUser disabled = BRAND.organisation.anotherPerson(Role.BRAND_ADMIN);
         grant(ApiClient.of(disabled));
         for (String change : List.of("/disablings", "/enablings")) {
-            assertThat(BRAND.admin
+            assertThat(ApiClient.inNewSession(BRAND.organisation.person(Role.BRAND_ADMIN))
                             .post("people/" + disabled.accountId() + change, Body.EMPTY)
                             .status())
                     .isLessThan(300);

@@ -30,7 +30,7 @@ class AdministratorsIT {
         // operators in an organisation of their own, because other tests add to the usual one
         TestOrganisation operators = TestOrganisation.partner(APPLICATION, "Operating");
         SignedInUser first = operators.anotherPerson(Role.OPERATOR);
-        ApiClient asker = ApiClient.of(first);
+        ApiClient asker = ApiClient.inNewSession(first);
         String path = "password-links/organisations/" + partner.id();
         assertThat(opens(asker.send("POST", path))).as("the only operator").isTrue();
         assertThat(TestPeople.news(clerk)).singleElement().asString().startsWith("security.operator-link");
@@ -45,13 +45,14 @@ class AdministratorsIT {
                         operators.id(),
                         new Invitee("invited@operating", "Invited", Set.of(Role.OPERATOR), false),
                         first.accountId()));
-        for (ApiClient same : List.of(asker, ApiClient.of(invited))) {
+        for (ApiClient same : List.of(asker, ApiClient.inNewSession(invited))) {
             assertThat(same.send("POST", path + "/confirmations").faults()).containsExactly("password.link-same");
         }
         assertThat(opens(link)).isFalse();
 
         asker.send("POST", "people/" + second.accountId() + "/enablings").expect(204);
-        ApiClient.of(second).send("POST", path + "/confirmations").expect(204);
+        ApiClient.of(second).send("POST", path + "/confirmations").expect(403);
+        ApiClient.inNewSession(second).send("POST", path + "/confirmations").expect(204);
         assertThat(opens(link)).isTrue();
         assertThat(ApiClient.of(founder).list("people/security-log?kind=PASSWORD_LINK_CONFIRMED"))
                 .hasSize(1);
@@ -60,7 +61,7 @@ class AdministratorsIT {
     private static boolean opens(Reply link) {
         return APPLICATION
                 .the(PasswordLinkService.class)
-                .login(link.expect(201).object().getString("page").replaceFirst(".*token=", ""))
+                .login(link.expect(201).object().getString("page").replaceFirst(".*#", ""))
                 .isPresent();
     }
 
@@ -73,7 +74,10 @@ class AdministratorsIT {
         String invitation = TestPeople.invite(founder, "friend@led", Role.CLERK);
         assertThat(leaving.send("DELETE", ofFounder + "/appointments").faults()).containsExactly("team.last-admin");
         staying.send("POST", "people/" + clerk.accountId() + "/appointments").expect(403);
-        leaving.send("POST", "people/" + clerk.accountId() + "/appointments").expect(204);
+        leaving.send("POST", "people/" + clerk.accountId() + "/appointments").expect(403);
+        ApiClient.inNewSession(founder)
+                .send("POST", "people/" + clerk.accountId() + "/appointments")
+                .expect(204);
         assertThat(staying.list("people")).hasSize(2).allMatch(one -> one.getBoolean("administrator"));
 
         staying.send("DELETE", ofFounder + "/appointments").expect(204);

@@ -108,11 +108,11 @@ class CredentialsIT {
     }
 
     private String token() {
-        return link(BRAND.admin, colleague)
+        return link(ApiClient.inNewSession(BRAND.organisation.person(Role.BRAND_ADMIN)), colleague)
                 .expect(201)
                 .object()
                 .getString("page")
-                .replaceFirst(".*token=", "");
+                .replaceFirst(".*#", "");
     }
 
     private boolean signsIn(String password) {

@@ -3,6 +3,7 @@ package com.jitrace.app.web.rest.people;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.json.JsonFactory;
+import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.TestBrand;
@@ -12,7 +13,8 @@ import org.junit.jupiter.api.Test;
 
 /** Administrators manage people and API keys through the REST interface. */
 class PeopleRestIT {
-    private static final ApiClient ADMIN = TestBrand.fresh("Staffed").admin;
+    private static final TestBrand BRAND = TestBrand.fresh("Staffed");
+    private static final ApiClient ADMIN = BRAND.admin;
 
     @Test
     void aPersonIsInvitedJoinsAndIsManaged() {
@@ -45,11 +47,12 @@ class PeopleRestIT {
         ADMIN.post("people/" + id + "/disablings", Body.EMPTY).expect(204);
         assertThat(row("people", "id", id).getBoolean("disabled")).isTrue();
         ADMIN.post("people/" + id + "/enablings", Body.EMPTY).expect(204);
-        assertThat(ADMIN.post("password-links/accounts/" + id, Body.EMPTY)
+        assertThat(ApiClient.inNewSession(BRAND.organisation.person(Role.BRAND_ADMIN))
+                        .post("password-links/accounts/" + id, Body.EMPTY)
                         .expect(201)
                         .object()
                         .getString("page"))
-                .startsWith("/console/password.xhtml?token=");
+                .startsWith("/console/password.xhtml#");
 
         ADMIN.post("people/invitations", invitation.and("login", "rest-bert")).expect(201);
         ADMIN.send("DELETE", "people/invitations/rest-bert").expect(204);

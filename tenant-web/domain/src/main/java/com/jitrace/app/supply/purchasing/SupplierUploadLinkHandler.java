@@ -1,0 +1,54 @@
+package com.jitrace.app.supply.purchasing;
+
+import com.jitrace.app.organisation.grantor.AccessGrantor;
+import com.jitrace.app.organisation.link.SecretLink;
+import com.jitrace.app.organisation.link.SecretLinkHandler;
+import com.jitrace.app.organisation.link.SecretLinkPurpose;
+import com.jitrace.app.supply.registration.SupplierSheetAllotmentFinder;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.Optional;
+
+/** Opens an order's link while the order is open, its supplier is authorised, and the link's grantor holds. The rest of the request then works for the manufacturer. */
+@Dependent
+class SupplierUploadLinkHandler implements SecretLinkHandler<SupplierUploadLinkService.OpenLink> {
+
+    private final PartOrderLinkUserContext partOrderLinkUserContext;
+    private final PartOrderService partOrderService;
+    private final SupplierSheetAllotmentFinder supplierSheetAllotmentFinder;
+
+    @Inject
+    SupplierUploadLinkHandler(
+            PartOrderLinkUserContext partOrderLinkUserContext,
+            PartOrderService partOrderService,
+            SupplierSheetAllotmentFinder supplierSheetAllotmentFinder) {
+        this.partOrderLinkUserContext = partOrderLinkUserContext;
+        this.partOrderService = partOrderService;
+        this.supplierSheetAllotmentFinder = supplierSheetAllotmentFinder;
+    }
+
+    @Override
+    public SecretLinkPurpose purpose() {
+        return SecretLinkPurpose.SUPPLIER_UPLOAD;
+    }
+
+    @Override
+    public Optional<SupplierUploadLinkService.OpenLink> open(SecretLink link) {
+        if (!partOrderLinkUserContext.mayStillMakeLinks(AccessGrantor.of(link))) {
+            return Optional.empty();
+        }
+        String[] names = link.subject().split("-", 3);
+        PartOrder.Key key = new PartOrder.Key(names[0], names[1], names[2]);
+        return partOrderLinkUserContext
+                .actAsGrantor(link.accountId())
+                .flatMap(customer -> partOrderService
+                        .findOpen(key)
+                        .flatMap(order -> supplierSheetAllotmentFinder
+                                .find(key.party(), key.product())
+                                .map(target -> new SupplierUploadLinkService.OpenLink(link, customer, order, target))));
+    }
+
+    static String subjectOf(PartOrder.Key key) {
+        return String.join("-", key.party(), key.product(), key.number());
+    }
+}
