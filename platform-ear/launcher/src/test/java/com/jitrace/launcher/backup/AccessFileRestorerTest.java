@@ -30,9 +30,18 @@ class AccessFileRestorerTest {
     @Test
     void aLaterBackupOrBlockShowsThatItIsOutdated() throws IOException {
         String sale = "{\"author\":\"a\",\"count\":1,\"time\":%d,\"type\":\"sell\"}";
-        assertThat(isLast("home-backups", BACKUP.minus(Duration.ofHours(1)), List.of())).isFalse();
-        assertThat(isLast("home-backups", WRITTEN, List.of(sale.formatted(WRITTEN.plusSeconds(20).toEpochMilli())))).isTrue();
-        assertThat(isLast("home-backups", WRITTEN, List.of(sale.formatted(WRITTEN.plusSeconds(600).toEpochMilli())))).isFalse();
+        assertThat(isLast("home-backups", BACKUP.minus(Duration.ofHours(1)), List.of()))
+                .isFalse();
+        assertThat(isLast(
+                        "home-backups",
+                        WRITTEN,
+                        List.of(sale.formatted(WRITTEN.plusSeconds(20).toEpochMilli()))))
+                .isTrue();
+        assertThat(isLast(
+                        "home-backups",
+                        WRITTEN,
+                        List.of(sale.formatted(WRITTEN.plusSeconds(600).toEpochMilli()))))
+                .isFalse();
     }
 
     @Test
@@ -45,16 +54,31 @@ class AccessFileRestorerTest {
 
     @Test
     void thePlainFileOfAnEarlierVersionIsRead() throws IOException {
-        Path plain = Files.writeString(place.resolve("jitrace-access-0123abcd.txt"), "jitrace-access 1 " + WRITTEN + "\nMAILBOX lea%40alpine.example 7");
+        Path plain = Files.writeString(
+                place.resolve("jitrace-access-0123abcd.txt"),
+                "jitrace-access 1 " + WRITTEN + "\nMAILBOX lea%40alpine.example 7");
         assertThat(AccessFile.read(plain, new BackupDecryptor(List.of())))
-                .isEqualTo(new AccessFile(plain, WRITTEN, Optional.empty(), List.of(new AccessFileLine("MAILBOX", List.of("lea@alpine.example", "7")))));
+                .isEqualTo(new AccessFile(
+                        plain,
+                        WRITTEN,
+                        Optional.empty(),
+                        List.of(new AccessFileLine("MAILBOX", List.of("lea@alpine.example", "7")))));
     }
 
     private boolean isLast(String folder, Instant written, List<String> laterEntries) throws IOException {
-        LauncherSettings settings = LauncherSettings.from(name -> name.equals("JITRACE_HOME") ? place.resolve("home").toString() : "");
-        RestoreOptions options = RestoreOptions.read("restore", List.of("file", "--newer", place.resolve("old").toString()));
-        return new AccessFileRestorer(settings, options, line -> {}).isLast(
-                new AccessFile(place.resolve(folder).resolve("access.gpg"), written, Optional.of(written), List.of()),
-                new RestoreMarker(BACKUP, WRITTEN.plus(Duration.ofDays(1)), false, Optional.of(laterEntries), Optional.empty()));
+        LauncherSettings settings = LauncherSettings.from(
+                name -> name.equals("JITRACE_HOME") ? place.resolve("home").toString() : "");
+        RestoreOptions options = RestoreOptions.read(
+                "restore", List.of("file", "--newer", place.resolve("old").toString()));
+        return new AccessFileRestorer(settings, options, line -> {})
+                .isLast(
+                        new AccessFile(
+                                place.resolve(folder).resolve("access.gpg"), written, Optional.of(written), List.of()),
+                        new RestoreMarker(
+                                BACKUP,
+                                WRITTEN.plus(Duration.ofDays(1)),
+                                false,
+                                Optional.of(laterEntries),
+                                Optional.empty()));
     }
 }

@@ -97,11 +97,14 @@ class BackupCommandsTest {
     @Test
     void aPlainBackupOfAnEarlierVersionNeedsNoKey() throws IOException {
         Files.createDirectories(place.resolve("home/db"));
-        Path file = written(BackupManifest.NAME, "jitrace-backup 1\nmoment 2000-01-01T00:00:00Z\nheight 3\nkeys true\n");
+        Path file =
+                written(BackupManifest.NAME, "jitrace-backup 1\nmoment 2000-01-01T00:00:00Z\nheight 3\nkeys true\n");
         try (InputStream content = new BackupDecryptor(List.of(key)).open(file)) {
             Files.copy(content, place.resolve("jitrace-20000101-000000.tar.gz"));
         }
-        assertThat(restore(place.toString(), "--without-newer")).as("it is read up to the check of the folder").contains("has data already: db");
+        assertThat(restore(place.toString(), "--without-newer"))
+                .as("it is read up to the check of the folder")
+                .contains("has data already: db");
     }
 
     @Test

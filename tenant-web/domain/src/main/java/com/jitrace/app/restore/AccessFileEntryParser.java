@@ -21,7 +21,13 @@ import java.util.stream.Stream;
 final class AccessFileEntryParser {
     private record Recall(String author, long time, String reason, String document) {
         EntryLostInRestore of(RecallScope scope) {
-            return entry(author, time, new RecallStatement(scope, Optional.of(reason).filter(text -> !text.isEmpty()), Optional.of(document).filter(hash -> !hash.isEmpty())));
+            return entry(
+                    author,
+                    time,
+                    new RecallStatement(
+                            scope,
+                            Optional.of(reason).filter(text -> !text.isEmpty()),
+                            Optional.of(document).filter(hash -> !hash.isEmpty())));
         }
     }
 
@@ -31,9 +37,12 @@ final class AccessFileEntryParser {
         List<EntryLostInRestore> entries = new ArrayList<>();
         Map<Recall, List<BatchItems>> items = new LinkedHashMap<>();
         for (String line : new LinkedHashSet<>(lines)) {
-            List<String> words = Stream.of(line.split(" ", -1)).map(word -> URLDecoder.decode(word, StandardCharsets.UTF_8)).toList();
+            List<String> words = Stream.of(line.split(" ", -1))
+                    .map(word -> URLDecoder.decode(word, StandardCharsets.UTF_8))
+                    .toList();
             if (words.getFirst().equals("REVOKE")) {
-                entries.add(entry(words.get(1), Long.parseLong(words.get(2)), new RevokeAuthorisationStatement(words.get(3))));
+                entries.add(entry(
+                        words.get(1), Long.parseLong(words.get(2)), new RevokeAuthorisationStatement(words.get(3))));
                 continue;
             }
             Recall recall = new Recall(words.get(1), Long.parseLong(words.get(2)), words.get(3), words.get(4));
@@ -42,9 +51,13 @@ final class AccessFileEntryParser {
                 case "product" -> entries.add(recall.of(new RecallScope.OfProduct(target)));
                 case "lot" -> entries.add(recall.of(new RecallScope.OfLot(target)));
                 case "batch" -> entries.add(recall.of(new RecallScope.OfBatch(target)));
-                case "items" -> items.computeIfAbsent(recall, first -> new ArrayList<>())
-                        .add(new BatchItems(target, IndexRanges.of(Integer.parseInt(words.get(7)), Integer.parseInt(words.get(8)))));
-                default -> throw new IllegalArgumentException("a recall of the access file has an unknown scope: " + line);
+                case "items" ->
+                    items.computeIfAbsent(recall, first -> new ArrayList<>())
+                            .add(new BatchItems(
+                                    target,
+                                    IndexRanges.of(Integer.parseInt(words.get(7)), Integer.parseInt(words.get(8)))));
+                default ->
+                    throw new IllegalArgumentException("a recall of the access file has an unknown scope: " + line);
             }
         }
         items.forEach((recall, ranges) -> ItemListJoiner.portions(ItemListJoiner.joined(ranges.stream()))

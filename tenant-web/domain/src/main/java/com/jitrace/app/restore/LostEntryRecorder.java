@@ -51,7 +51,8 @@ class LostEntryRecorder {
     void takeIn(OrganisationId organisation, PendingRestore restore, Map<String, String> owners, RestoreDataGap gap) {
         Set<EntryLostInRestore> ofNewerChain = Set.copyOf(restore.entries());
         List<EntryLostInRestore> entries = Stream.concat(
-                        restore.entries().stream(), restore.repeated().stream().filter(entry -> !ofNewerChain.contains(entry)))
+                        restore.entries().stream(),
+                        restore.repeated().stream().filter(entry -> !ofNewerChain.contains(entry)))
                 .filter(entry -> owners.containsKey(entry.author()))
                 .toList();
         List<List<Object>> rows = new ArrayList<>();

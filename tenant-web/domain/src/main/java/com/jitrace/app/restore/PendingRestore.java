@@ -19,8 +19,8 @@ record PendingRestore(
         boolean compared,
         List<EntryLostInRestore> entries,
         Optional<Blocks> adopted,
- long stopsKnownUntil,
- List<EntryLostInRestore> repeated) {
+        long stopsKnownUntil,
+        List<EntryLostInRestore> repeated) {
     record Blocks(long after, long last) {}
 
     /** With {@code --keep-keys} and no newer entries, the operators say that nothing happened after the backup. */

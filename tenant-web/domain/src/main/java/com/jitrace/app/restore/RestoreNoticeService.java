@@ -18,7 +18,13 @@ public class RestoreNoticeService {
      * @param adopted whether its blocks were taken over
      * @param stopsKnownUntil up to when holds, marks and recalls were brought back; 0 if they were not
      */
-    public record Restore(long restoredAt, long backupAt, boolean compared, boolean adopted, boolean reviewed, long stopsKnownUntil) {}
+    public record Restore(
+            long restoredAt,
+            long backupAt,
+            boolean compared,
+            boolean adopted,
+            boolean reviewed,
+            long stopsKnownUntil) {}
 
     private final UnitOfWork unitOfWork;
     private final RestoreRepository restoreRepository;

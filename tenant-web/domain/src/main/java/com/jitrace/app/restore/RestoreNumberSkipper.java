@@ -35,7 +35,8 @@ class RestoreNumberSkipper {
             DatabaseProvisioner databaseProvisioner,
             EventLog eventLog,
             Databases databases,
-            IntegrationRouteRepository integrationRouteRepository, SsccSkipper ssccSkipper) {
+            IntegrationRouteRepository integrationRouteRepository,
+            SsccSkipper ssccSkipper) {
         this.ssccSkipper = ssccSkipper;
         this.databaseProvisioner = databaseProvisioner;
         this.eventLog = eventLog;
@@ -52,9 +53,12 @@ class RestoreNumberSkipper {
             integrationRouteRepository.skipFileNumbersTo(restoredAt / MILLIS_PER_FILE_MIN);
             return true;
         });
-        databaseProvisioner.raiseNextIds(organisation, table -> table.equals("alert") ? restoredAt / MILLIS_PER_CASE_MIN : next);
+        databaseProvisioner.raiseNextIds(
+                organisation, table -> table.equals("alert") ? restoredAt / MILLIS_PER_CASE_MIN : next);
         if (restore.mayLoseChanges()) {
-            ssccSkipper.skip(organisation, Duration.ofMillis(restoredAt - Math.max(restore.backupAt(), restore.stopsKnownUntil())));
+            ssccSkipper.skip(
+                    organisation,
+                    Duration.ofMillis(restoredAt - Math.max(restore.backupAt(), restore.stopsKnownUntil())));
         }
     }
 }

@@ -66,8 +66,8 @@ class RestoreRepository {
                 numbers("adopted").stream()
                         .max(Long::compare)
                         .map(last -> new PendingRestore.Blocks(Collections.min(numbers("after")), last)),
- numbers("known").stream().max(Long::compare).orElse(0L),
- AccessFileEntryParser.parse(values("repeat"))));
+                numbers("known").stream().max(Long::compare).orElse(0L),
+                AccessFileEntryParser.parse(values("repeat"))));
     }
 
     private List<Long> numbers(String kind) {
@@ -90,7 +90,7 @@ class RestoreRepository {
                                 row.getBoolean("compared"),
                                 row.getBoolean("adopted"),
                                 row.getLong("reviewed_at") > 0,
- row.getLong("stops_known_until")));
+                                row.getLong("stops_known_until")));
     }
 
     boolean wasRestoredSince(long since) {
@@ -112,7 +112,7 @@ class RestoreRepository {
                         restore.backupAt(),
                         restore.compared(),
                         restore.adopted().isPresent(),
- restore.stopsKnownUntil())
+                        restore.stopsKnownUntil())
                 .execute(session);
     }
 

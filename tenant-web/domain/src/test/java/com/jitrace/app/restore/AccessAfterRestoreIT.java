@@ -119,9 +119,12 @@ class AccessAfterRestoreIT extends RestoreFixture {
             restore(false, Optional.empty());
 
             assertThat(List.of(first, dismissed)).noneMatch(AccessAfterRestoreIT::signsIn);
-            assertThat(TestOrganisation.operator(APPLICATION).as(Role.OPERATOR, APPLICATION.the(PasswordResetService.class)::lastAdministrators))
+            assertThat(TestOrganisation.operator(APPLICATION)
+                            .as(Role.OPERATOR, APPLICATION.the(PasswordResetService.class)::lastAdministrators))
                     .containsEntry(brand.id().value(), "first@" + brand.id());
-            assertThat(APPLICATION.as(first, restoreReviewService::suspended)).extracting(SuspendedAccess::id).contains(dismissed.accountId());
+            assertThat(APPLICATION.as(first, restoreReviewService::suspended))
+                    .extracting(SuspendedAccess::id)
+                    .contains(dismissed.accountId());
         } finally {
             run(ofOtherTests);
         }

@@ -50,7 +50,8 @@ class StopsAfterRestoreIT extends RestoreFixture {
 
         asAdmin(() -> partHoldService.hold(PartHold.Target.ofItems(goods.ref(), 0, 0), "glass in the bottle"));
         mark(goods, 1, GoodsMarkKind.STOLEN);
-        asAdmin(() -> APPLICATION.the(CaseDecisionService.class).mark(goods.code(2), CodeCopyMark.COPIED, "seen twice"));
+        asAdmin(() ->
+                APPLICATION.the(CaseDecisionService.class).mark(goods.code(2), CodeCopyMark.COPIED, "seen twice"));
         mark(goods, 3, GoodsMarkKind.NONE);
         TestChannel recalled = released(ordered("Recalled"));
         recallLot(recalled);
@@ -58,14 +59,24 @@ class StopsAfterRestoreIT extends RestoreFixture {
         AccessFile access = writeAccessFile(folder);
 
         putBack(dump);
-        restore(marker(false, Optional.of(List.of()), Optional.of(new RestoreMarker.AdoptedBlocks(height, chain.head().height()))), Optional.of(access), line -> {});
+        restore(
+                marker(
+                        false,
+                        Optional.of(List.of()),
+                        Optional.of(new RestoreMarker.AdoptedBlocks(
+                                height, chain.head().height()))),
+                Optional.of(access),
+                line -> {});
         finishReview();
 
-        assertThat(asAdmin(partHoldService::inForce)).extracting(PartHold::reason).containsExactly("glass in the bottle");
+        assertThat(asAdmin(() -> partHoldService.inForce()))
+                .extracting(PartHold::reason)
+                .containsExactly("glass in the bottle");
         assertThat(before.subList(1, 4)).containsExactly(VerdictState.MISMATCH, VerdictState.REPEATED, before.get(4));
         assertThat(states(goods)).isEqualTo(before);
         assertThat(verdict(recalled, 0).recall().orElseThrow().toString()).contains("Bring it back");
-        assertThat(asAdmin(APPLICATION.the(LotsLostInRestoreService.class)::ranges)).isEmpty();
+        assertThat(asAdmin(APPLICATION.the(LotsLostInRestoreService.class)::ranges))
+                .isEmpty();
         assertThat(asAdmin(APPLICATION.the(RestoreNoticeService.class)::current))
                 .extracting(RestoreNoticeService.Restore::stopsKnownUntil)
                 .containsExactly(access.moment().toEpochMilli());
@@ -81,7 +92,9 @@ class StopsAfterRestoreIT extends RestoreFixture {
         List<String> dump = dumpOfRows();
         recallLot(released(ordered("Younger than the backup")));
         String text = column("SELECT doc FROM rm_recall").getFirst();
-        String recall = "INSERT INTO rm_recall (leaf_index, part, scope, target, reason, doc, block_time) VALUES (999999999, %d, '%s', '%s', 'safety', '" + text + "', 1)";
+        String recall =
+                "INSERT INTO rm_recall (leaf_index, part, scope, target, reason, doc, block_time) VALUES (999999999, %d, '%s', '%s', 'safety', '"
+                        + text + "', 1)";
         String lot = "INSERT INTO rm_lot (id, product_id, leaf_index) VALUES ('%s', '%s', 999999999)";
         run(List.of(
                 "USE " + database(brand.id()),
@@ -91,8 +104,10 @@ class StopsAfterRestoreIT extends RestoreFixture {
                 recall.formatted(1, "lot", "a".repeat(32)),
                 lot.formatted("b".repeat(32), held.product()),
                 "UPDATE rm_run SET last_index = 2, lot = '" + "b".repeat(32) + "' WHERE ref = '" + held.ref() + "'",
-                "UPDATE rm_authorisation SET revoked_at = " + APPLICATION.clock().millis() + " WHERE id = '" + authorisation + "'"));
-        assertThat(asAdmin(() -> partHoldService.hold(new PartHold.Target(PartHold.LOT, "b".repeat(32), 0, Integer.MAX_VALUE), "glass")))
+                "UPDATE rm_authorisation SET revoked_at = "
+                        + APPLICATION.clock().millis() + " WHERE id = '" + authorisation + "'"));
+        assertThat(asAdmin(() -> partHoldService.hold(
+                        new PartHold.Target(PartHold.LOT, "b".repeat(32), 0, Integer.MAX_VALUE), "glass")))
                 .isInstanceOf(PartHoldService.Placed.class);
         AccessFile access = writeAccessFile(folder);
 
@@ -106,7 +121,8 @@ class StopsAfterRestoreIT extends RestoreFixture {
         assertThat(verdict(recalled, 0).recall().orElseThrow().toString()).contains("Bring it back");
         assertThat(asAdmin(() -> partHoldService.everOn("", held.ref(), 2))).hasSize(1);
         assertThat(asAdmin(() -> partHoldService.everOn("", held.ref(), 3))).isEmpty();
-        assertThat(asAdmin(APPLICATION.the(AuthorisationService.class)::all)).noneMatch(one -> one.lasts(APPLICATION.clock().millis()));
+        assertThat(asAdmin(APPLICATION.the(AuthorisationService.class)::all))
+                .noneMatch(one -> one.lasts(APPLICATION.clock().millis()));
     }
 
     @Test
@@ -127,7 +143,8 @@ class StopsAfterRestoreIT extends RestoreFixture {
         AccessFile access = writeAccessFile(folder);
         run(dump);
         restore(marker(false, Optional.empty(), Optional.empty()), Optional.of(access), line -> {});
-        assertThat(Long.valueOf(column("SELECT next_serial FROM sscc_serial").getFirst())).isGreaterThan(500_000);
+        assertThat(Long.valueOf(column("SELECT next_serial FROM sscc_serial").getFirst()))
+                .isGreaterThan(500_000);
     }
 
     private void putBack(List<String> dump) throws SQLException, ClassNotFoundException {
@@ -149,8 +166,14 @@ class StopsAfterRestoreIT extends RestoreFixture {
         AuthorisationService authorisationService = APPLICATION.the(AuthorisationService.class);
         String party = TestOrganisation.partner(APPLICATION, "Dismissed", brand).party(brand);
         long now = APPLICATION.clock().millis();
-        asAdmin(() -> authorisationService.authorise(party, new AuthorisationService.Scope(
-                Set.of(AuthorisableAct.SELL), Set.of("*"), Set.of("*"), now, now + Duration.ofDays(9).toMillis())));
+        asAdmin(() -> authorisationService.authorise(
+                party,
+                new AuthorisationService.Scope(
+                        Set.of(AuthorisableAct.SELL),
+                        Set.of("*"),
+                        Set.of("*"),
+                        now,
+                        now + Duration.ofDays(9).toMillis())));
         APPLICATION.settle();
         return asAdmin(authorisationService::all).getFirst().id();
     }
@@ -163,16 +186,20 @@ class StopsAfterRestoreIT extends RestoreFixture {
     private TestChannel released(TestChannel goods) {
         TestChannel.certified(asAdmin(() -> APPLICATION
                 .the(MovementService.class)
-                .record(new ReleaseGoodsCommand(goods.items(0, 4), TestChannel.LOT, Optional.of(TestChannel.HAMBURG)))));
+                .record(new ReleaseGoodsCommand(
+                        goods.items(0, 4), TestChannel.LOT, Optional.of(TestChannel.HAMBURG)))));
         return goods;
     }
 
     private GoodsMarkService.Marked mark(TestChannel goods, int index, GoodsMarkKind kind) {
-        return (GoodsMarkService.Marked) asAdmin(() -> goodsMarkService.mark(new MarkTargetInput(MarkTargetInput.Kind.CODES, goods.code(index)), kind, ""));
+        return (GoodsMarkService.Marked) asAdmin(() ->
+                goodsMarkService.mark(new MarkTargetInput(MarkTargetInput.Kind.CODES, goods.code(index)), kind, ""));
     }
 
     private List<VerdictState> states(TestChannel goods) {
-        return IntStream.range(0, 5).mapToObj(index -> verdict(goods, index).state()).toList();
+        return IntStream.range(0, 5)
+                .mapToObj(index -> verdict(goods, index).state())
+                .toList();
     }
 
     private Verdict verdict(TestChannel goods, int index) {

@@ -104,6 +104,8 @@ public class SsccService {
 
     /** It leaves the most serial numbers. */
     static Optional<String> shortestPrefix(String prefixes) {
-        return Arrays.stream(prefixes.split(" ")).filter(prefix -> !prefix.isBlank()).min(Comparator.comparingInt(String::length));
+        return Arrays.stream(prefixes.split(" "))
+                .filter(prefix -> !prefix.isBlank())
+                .min(Comparator.comparingInt(String::length));
     }
 }

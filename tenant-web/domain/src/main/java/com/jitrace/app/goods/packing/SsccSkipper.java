@@ -22,20 +22,27 @@ public class SsccSkipper {
     private final SsccSerialRepository ssccSerialRepository;
 
     @Inject
-    SsccSkipper(Databases databases, OrganisationDirectory organisationDirectory, SsccSerialRepository ssccSerialRepository) {
+    SsccSkipper(
+            Databases databases,
+            OrganisationDirectory organisationDirectory,
+            SsccSerialRepository ssccSerialRepository) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.ssccSerialRepository = ssccSerialRepository;
     }
 
     public void skip(OrganisationId brand, Duration unknown) {
-        organisationDirectory.find(brand).flatMap(found -> SsccService.shortestPrefix(found.prefixes())).ifPresent(prefix -> databases.inTransaction(brand, () -> {
-            SsccCounter counter = ssccSerialRepository.lockOrCreate(prefix);
-            long all = BigInteger.TEN.pow(SsccService.serialDigits(prefix)).longValueExact();
-            counter.skip(Math.min(
-                    NUMBERS_AT_ONCE_MAX + NUMBERS_PER_SECOND_MAX * Math.max(0, unknown.toSeconds()),
-                    counter.numbersLeftOf(all) / PARTS_OF_THE_REST));
-            return true;
-        }));
+        organisationDirectory
+                .find(brand)
+                .flatMap(found -> SsccService.shortestPrefix(found.prefixes()))
+                .ifPresent(prefix -> databases.inTransaction(brand, () -> {
+                    SsccCounter counter = ssccSerialRepository.lockOrCreate(prefix);
+                    long all =
+                            BigInteger.TEN.pow(SsccService.serialDigits(prefix)).longValueExact();
+                    counter.skip(Math.min(
+                            NUMBERS_AT_ONCE_MAX + NUMBERS_PER_SECOND_MAX * Math.max(0, unknown.toSeconds()),
+                            counter.numbersLeftOf(all) / PARTS_OF_THE_REST));
+                    return true;
+                }));
     }
 }

@@ -198,7 +198,8 @@ public class DatabaseProvisioner {
         try (Connection connection = connect(placement);
                 Statement statement = connection.createStatement()) {
             List<String> tables = new ArrayList<>();
-            try (ResultSet counted = statement.executeQuery("SELECT table_name FROM information_schema.columns WHERE table_schema = DATABASE() AND extra LIKE '%auto_increment%'")) {
+            try (ResultSet counted = statement.executeQuery(
+                    "SELECT table_name FROM information_schema.columns WHERE table_schema = DATABASE() AND extra LIKE '%auto_increment%'")) {
                 while (counted.next()) {
                     tables.add(counted.getString(1));
                 }
