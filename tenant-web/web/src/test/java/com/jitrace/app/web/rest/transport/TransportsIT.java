@@ -360,7 +360,9 @@ class TransportsIT {
     void aTransportAndALinkOfAnEarlierReleaseKeepWorking() {
         String link = transport.link(SENDER);
         APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> {
-            Sql.of("UPDATE transport SET opened_by = DEFAULT, account_id = DEFAULT WHERE id = ?", transport.id())
+            Sql.of("UPDATE transport SET opened_by = DEFAULT WHERE id = ?", transport.id())
+                    .execute(session);
+            Sql.of("UPDATE secret_link SET account_id = DEFAULT WHERE subject = ?", transport.id())
                     .execute(session);
             return true;
         });
