@@ -1,4 +1,5 @@
-// The secret of a link follows "#", which browsers do not send. This posts it, and keeps the link in the address bar of the page that it opens.
+// The secret of a link follows "#", which browsers do not send.
+// This posts it, and keeps the link in the address bar of the page that it opens.
 (() => {
   'use strict';
   const hasSecret = () => /^#[\w-]{32,}$/.test(location.hash);
