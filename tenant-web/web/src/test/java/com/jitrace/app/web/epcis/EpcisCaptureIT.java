@@ -56,6 +56,7 @@ class EpcisCaptureIT {
 
     @BeforeAll
     static void listSites() {
+        BRAND.allowCodesInEpcis();
         DEALER.authorise(TestPartner.scope("receive", "ship", "pack", "unpack", "sell", "return"));
         BRAND.admin
                 .csv(

@@ -39,11 +39,25 @@ class EpcisSubscriptionTask implements EpcisTask {
         List<EpcisSubscriptionRepository.Due> all =
                 unitOfWork.readDatabaseOf(organisation, () -> epcisSubscriptionRepository.due(unitOfWork.now()));
         for (EpcisSubscriptionRepository.Due due : all) {
+            // finding events logs their codes as delivered
+            if (unitOfWork.inDatabaseOf(organisation, () -> pauseUnlessReady(due))) {
+                continue;
+            }
             NewEpcisEventFinder.Found found = newEpcisEventFinder.after(
                     organisation, due.keyLine(), due.cursor(), EpcisEventQuery.parameters(due.query()));
             unitOfWork.inDatabaseOf(organisation, () -> serve(organisation, due, found));
         }
         return all.isEmpty() ? Progress.IDLE : Progress.ADVANCED;
+    }
+
+    private boolean pauseUnlessReady(EpcisSubscriptionRepository.Due due) {
+        if (endpoints.isReady(due.id())) {
+            return false;
+        }
+        if (epcisSubscriptionRepository.lockIfUnchanged(due)) {
+            epcisSubscriptionRepository.setProgress(due.id(), due.cursor(), unitOfWork.now() + PAUSE.toMillis());
+        }
+        return true;
     }
 
     /** False when another web node was faster. */

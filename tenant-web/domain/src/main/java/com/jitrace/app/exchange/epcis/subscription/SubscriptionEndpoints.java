@@ -1,6 +1,7 @@
 package com.jitrace.app.exchange.epcis.subscription;
 
 import com.jitrace.app.exchange.webhook.NewWebhookMessage;
+import com.jitrace.app.exchange.webhook.Webhook;
 import com.jitrace.app.exchange.webhook.WebhookMessageQueue;
 import com.jitrace.app.exchange.webhook.WebhookRepository;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
@@ -15,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -67,29 +69,33 @@ class SubscriptionEndpoints {
                         (token.isEmpty() ? opened.secret() : token).getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** False when the endpoint takes nothing at present. */
-    boolean send(OrganisationId organisation, String id, String key, String document) {
-        if (webhookMessageQueue.find(id).isEmpty()) {
+    /** Whether the endpoint takes a message at present. A subscription whose webhook was deleted ends here. */
+    boolean isReady(String id) {
+        Optional<Webhook> webhook = webhookMessageQueue.find(id);
+        if (webhook.isEmpty()) {
             close(id);
-            return false;
         }
+        return webhook.filter(one -> one.state() == Webhook.State.ON).isPresent()
+                && webhookMessageQueue.pending(id) < PENDING_MESSAGES_MAX;
+    }
+
+    /** False when the endpoint was switched off or deleted meanwhile. */
+    boolean send(OrganisationId organisation, String id, String key, String document) {
         byte[] wrapped = epcisSubscriptionRepository.wrappedKey(id);
         byte[] body = document.getBytes(StandardCharsets.UTF_8);
-        return webhookMessageQueue.pending(id) < PENDING_MESSAGES_MAX
-                && webhookMessageQueue.add(
-                        id,
-                        new NewWebhookMessage(
-                                "epcis.results",
-                                key,
-                                document,
-                                Map.of(
-                                        "Content-Type",
-                                        "application/json",
-                                        "GS1-EPCIS-Version",
-                                        "2.0.0",
-                                        "GS1-Signature",
-                                        signature(
-                                                keyring.unwrapSecret(organisation, SECRET_KIND, id, wrapped), body))));
+        return webhookMessageQueue.add(
+                id,
+                new NewWebhookMessage(
+                        "epcis.results",
+                        key,
+                        document,
+                        Map.of(
+                                "Content-Type",
+                                "application/json",
+                                "GS1-EPCIS-Version",
+                                "2.0.0",
+                                "GS1-Signature",
+                                signature(keyring.unwrapSecret(organisation, SECRET_KIND, id, wrapped), body))));
     }
 
     boolean close(String id) {

@@ -27,9 +27,13 @@ public class KeyCodeAccessBean {
         this.consolePageContext = consolePageContext;
     }
 
+    public boolean isOfBrand() {
+        return user.required().has(Role.BRAND_ADMIN);
+    }
+
     /** Only for a brand's keys that can query EPCIS. */
     public boolean offers(ApiKeyService.Key key) {
-        return user.required().has(Role.BRAND_ADMIN)
+        return isOfBrand()
                 && (key.scopes().contains(ApiKeyScope.ALL) || key.scopes().contains(ApiKeyScope.EXCHANGE));
     }
 
