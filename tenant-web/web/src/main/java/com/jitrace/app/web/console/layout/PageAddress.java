@@ -31,6 +31,7 @@ public class PageAddress {
             "way",
             "gate",
             "part",
+            "piece",
             "q",
             "product",
             "with",

@@ -87,12 +87,12 @@ public class PassportEditor {
 
     /** The list names items by their numbers. The page then shows neither the code nor the public address, which has it. */
     public boolean isByNumber() {
-        return !pageAddress.text("item").isEmpty();
+        return !pageAddress.text("piece").isEmpty();
     }
 
     private String subject() {
         return isByNumber()
-                ? passportListService.codeOf(pageAddress.text("item")).orElse("")
+                ? passportListService.codeOf(pageAddress.text("piece")).orElse("")
                 : asked();
     }
 
@@ -164,7 +164,7 @@ public class PassportEditor {
                 "passport.about." + named.granularity().id(),
                 named.gtin(),
                 named.lot(),
-                isByNumber() ? consolePageContext.items(pageAddress.text("item")) : named.code());
+                isByNumber() ? consolePageContext.items(pageAddress.text("piece")) : named.code());
     }
 
     public @Nullable String save() {

@@ -62,7 +62,7 @@ public class PassportsPage {
 
     public String address(PassportListService.PassportRow row) {
         return row.granularity() == PassportGranularity.ITEM
-                ? "/console/passport.xhtml?item=" + pageAddress.encoded(row.qualifier())
+                ? "/console/passport.xhtml?piece=" + pageAddress.encoded(row.qualifier())
                 : "/console/passport.xhtml?of="
                         + pageAddress.encoded(new ProductIdentifier(row.gtin(), row.qualifier(), "").path());
     }
