@@ -36,6 +36,11 @@ final class Newcomer {
         }
     }
 
+    /** The secret link of the applicant's page. */
+    String ownPage() {
+        return ownPage;
+    }
+
     void provesTheDomain() {
         try (Desk mei = back()) {
             site.publish(

@@ -1,5 +1,6 @@
 package com.jitrace.acceptance.browser;
 
+import java.net.URI;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.Running;
@@ -21,29 +22,45 @@ final class PublicSite implements Site, AutoCloseable {
     private static final String NAME = "trace.valley.example";
     private static final Duration WRITTEN_WITHIN = Duration.ofSeconds(60);
 
-    private final NameServer names;
-    private final RunningPlatform platform;
+    private final NameServer names = new NameServer();
+    private final Path proxyLogs = Running.newHome("proxy");
+    private final Path home;
     private final TlsProxy proxy;
+    private final int port;
+    private RunningPlatform platform;
 
-    private PublicSite(NameServer names, RunningPlatform platform, TlsProxy proxy) {
-        this.names = names;
-        this.platform = platform;
-        this.proxy = proxy;
+    private PublicSite(String folder) throws IOException {
+        home = Running.newHome(folder);
+        platform = start(0);
+        port = URI.create(platform.url()).getPort();
+        proxy = TlsProxy.start(proxyLogs, NAME, platform.url());
     }
 
     static PublicSite open(String folder) throws IOException {
-        Path home = Running.newHome(folder);
-        NameServer names = new NameServer();
-        RunningPlatform platform = Running.start(
+        return new PublicSite(folder);
+    }
+
+    private RunningPlatform start(int on) {
+        return Running.start(
                 home,
                 Map.of(
-                        "JITRACE_DEMO",
-                        "false",
-                        "JITRACE_BASE_URL",
-                        "https://" + NAME,
-                        "JITRACE_NAME_SERVER",
-                        names.address()));
-        return new PublicSite(names, platform, TlsProxy.start(home.resolve("proxy"), NAME, platform.url()));
+                        "JITRACE_DEMO", "false",
+                        "JITRACE_PORT", String.valueOf(on),
+                        "JITRACE_BASE_URL", "https://" + NAME,
+                        "JITRACE_NAME_SERVER", names.address()));
+    }
+
+    /** The proxy keeps running. */
+    void stopServer() {
+        platform.close();
+    }
+
+    void startServer() {
+        platform = start(port);
+    }
+
+    Path proxyLogs() {
+        return proxyLogs;
     }
 
     @Override
@@ -57,7 +74,7 @@ final class PublicSite implements Site, AutoCloseable {
     }
 
     Path home() {
-        return platform.home();
+        return home;
     }
 
     /** A browser that resolves the public name to this machine. */
