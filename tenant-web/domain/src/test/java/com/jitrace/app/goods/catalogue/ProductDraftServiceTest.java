@@ -65,7 +65,7 @@ class ProductDraftServiceTest {
                 .isInstanceOf(ProductService.Faulty.class);
 
         TEA.asBrand(() -> productService.take(form, Map.of("zh-CN", ProductTexts.NONE)));
-        assertThat(published().sheetText())
+        assertThat(published().sheetText().replaceFirst("\"salt\":\"[0-9a-f]{32}\",", ""))
                 .isEqualTo(
                         "{\"attributes\":{},\"description\":\"Green\",\"name\":\"Mountain tea\",\"signs\":[\"Seal\"]}");
         APPLICATION.settle();

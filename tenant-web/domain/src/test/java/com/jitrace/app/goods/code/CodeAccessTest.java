@@ -48,6 +48,7 @@ class CodeAccessTest {
         "CodePurpose.TAP_CHECK, TaggedItemLookup",
         "CodePurpose.GATE_SNAPSHOT, GateSnapshotCollector",
         ".openForCustomer(, SupplierItemReader",
+        ".allowsPartnerEvents(, EpcisDelivery",
         "CodePurpose.RECALL_FILTER, RecalledCodeFinder",
         "CodePurpose.SINGLE_ITEM, PartSourceReader WaitingPartQueries",
         "CodePurpose.HIDDEN_CODE_SEARCH, ItemByHiddenCodeJob",
@@ -65,7 +66,8 @@ class CodeAccessTest {
     void allOtherCallersAskForSingleItems() {
         assertThat(naming("ItemCodeAccessService "))
                 .filteredOn(name -> !naming("CodePurpose.").contains(name)
-                        && !naming(".openForCustomer(").contains(name))
+                        && !naming(".openForCustomer(").contains(name)
+                        && !naming(".allowsPartnerEvents(").contains(name))
                 .containsExactlyInAnyOrder(
                         "ItemProofFileWriter",
                         "OwnableItemFinder",
