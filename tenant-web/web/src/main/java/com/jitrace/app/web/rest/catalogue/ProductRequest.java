@@ -5,6 +5,7 @@ import com.jitrace.app.goods.catalogue.ProductForm;
 import com.jitrace.app.goods.catalogue.ProductTexts;
 import com.jitrace.app.web.rest.AcceptsFieldsOf;
 import com.jitrace.app.web.rest.RequestValidation;
+import jakarta.json.JsonValue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,13 @@ public record ProductRequest(
         Optional<List<MediaRequest>> media,
 
         @Schema(description = "Languages that are not named keep their words; one without words is removed")
-        Optional<List<TranslationRequest>> translations) {
+        Optional<List<TranslationRequest>> translations,
+
+        @Schema(description = "Not used, so that an answer can be sent back")
+        Optional<JsonValue> id,
+
+        @Schema(description = "Not used, so that an answer can be sent back")
+        Optional<JsonValue> sheetHash) {
     public record VendorRequest(
             String name,
 
