@@ -40,7 +40,8 @@ import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestPeople;
 import com.jitrace.app.testing.TestReceiver;
 import com.jitrace.app.text.MinuteFormat;
-import com.jitrace.launcher.backup.CurrentSignInRightsFile;
+import com.jitrace.launcher.backup.AccessFile;
+import com.jitrace.launcher.backup.AdministratorPasswordReset;
 import com.jitrace.launcher.database.InstalledDatabaseState;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -104,6 +105,29 @@ class AccessAfterRestoreIT extends RestoreFixture {
                 .containsSubsequence("RESTORED", "RESTORE_ENDED", "RESTORE_CONFIRMED", "RESTORE_REVIEWED");
         assertThat(asAdmin(APPLICATION.the(SecurityLogService.class)::check).whole())
                 .isTrue();
+    }
+
+    @Test
+    void withoutAnAccessFileAdministratorsNeedAPasswordLink() throws Exception {
+        SignedInUser first = colleague("first", Role.BRAND_ADMIN);
+        APPLICATION.clock().move(Duration.ofSeconds(1));
+        SignedInUser dismissed = colleague("dismissed", Role.BRAND_ADMIN);
+        APPLICATION.as(first, () -> teamService.disable(admin.accountId()));
+        List<String> ofOtherTests = dump(InstalledDatabaseState.CONTROL, "account", "factor", "mailbox");
+        try (Connection control = APPLICATION.connectAsAdministrator()) {
+            AdministratorPasswordReset.run(control, APPLICATION.clock().instant(), line -> {});
+            restore(false, Optional.empty());
+
+            assertThat(List.of(first, dismissed)).noneMatch(AccessAfterRestoreIT::signsIn);
+            assertThat(TestOrganisation.operator(APPLICATION)
+                            .as(Role.OPERATOR, APPLICATION.the(PasswordResetService.class)::lastAdministrators))
+                    .containsEntry(brand.id().value(), "first@" + brand.id());
+            assertThat(APPLICATION.as(first, restoreReviewService::suspended))
+                    .extracting(SuspendedAccess::id)
+                    .contains(dismissed.accountId());
+        } finally {
+            run(ofOtherTests);
+        }
     }
 
     @Test
@@ -243,16 +267,10 @@ class AccessAfterRestoreIT extends RestoreFixture {
 
     private List<String> restoreWithAccessFile(List<String> dump, Path folder) throws IOException, SQLException {
         List<String> warnings = new ArrayList<>();
-        try (Connection control = APPLICATION.connectAsAdministrator()) {
-            CurrentSignInRightsFile file = CurrentSignInRightsFile.in(folder, control);
-            file.write(control, backup.plusSeconds(9));
-            run(dump);
-            assertThat(file.apply(control, backup.plusSeconds(10), warnings::add))
-                    .as("older than the backup")
-                    .isEmpty();
-            assertThat(file.apply(control, backup, warnings::add)).isPresent();
-        }
-        restore(true, Optional.empty());
+        AccessFile file = writeAccessFile(folder);
+        run(dump);
+        restore(marker(true, Optional.empty(), Optional.empty()), Optional.of(file), warnings::add);
+        warnings.removeIf(line -> !line.startsWith("WARNING"));
         return warnings;
     }
 
