@@ -105,7 +105,7 @@ public record AccessFile(Path file, Instant moment, Optional<Instant> stopsKnown
         boolean whole = true;
         JdbcStatements.execute(database, "START TRANSACTION");
         for (CarriedTable table : CarriedTable.values()) {
-            if (hasBlocks || table != CarriedTable.PRODUCTION_LOT) {
+            if (hasBlocks || !table.needsBlocks()) {
                 whole &= table.apply(database, section);
             }
         }

@@ -27,8 +27,10 @@ enum CarriedTable {
     /** The texts of recalls. */
     DOCUMENT("* FROM document WHERE hash IN (SELECT doc FROM rm_recall WHERE lifted_at = 0)"),
     SSCC_SERIAL("* FROM sscc_serial"),
-    /** A lot that the chain lacks could never be released, so these come back only with their blocks. */
-    PRODUCTION_LOT("* FROM production_lot WHERE created_at >= :since AND id IN (SELECT id FROM rm_lot)");
+    PRODUCTION_LOT("* FROM production_lot WHERE created_at >= :since AND id IN (SELECT id FROM rm_lot)"),
+    /** The salted numbers of those lots. */
+    OPENING(
+            "o.* FROM production_lot p JOIN rm_lot l ON l.id = p.id JOIN opening o ON o.commitment = l.commitment WHERE p.created_at >= :since");
 
     private static final String HEADER = "TABLE";
 
@@ -36,6 +38,11 @@ enum CarriedTable {
 
     CarriedTable(String selection) {
         this.selection = selection;
+    }
+
+    /** A lot that the chain lacks could never be released, so lots come back only with their blocks. */
+    boolean needsBlocks() {
+        return this == PRODUCTION_LOT || this == OPENING;
     }
 
     private String table() {
