@@ -199,9 +199,9 @@ public class DatabaseProvisioner {
                 Statement statement = connection.createStatement()) {
             List<String> tables = new ArrayList<>();
             try (ResultSet counted = statement.executeQuery(
-                    "SELECT table_name FROM information_schema.columns WHERE table_schema = DATABASE() AND extra LIKE '%auto_increment%'")) {
+                    "SELECT table_name AS counted_table FROM information_schema.columns WHERE table_schema = DATABASE() AND extra LIKE '%auto_increment%'")) {
                 while (counted.next()) {
-                    tables.add(counted.getString(1));
+                    tables.add(counted.getString("counted_table"));
                 }
             }
             for (String table : tables) {
