@@ -49,7 +49,8 @@ record BrowserClient(Desk desk) {
 
     private Answer send(String path, String body) {
         List<?> answer = (List<?>) desk.page().evaluate(FETCH, List.of(path, body));
-        return new Answer(((Number) answer.getFirst()).intValue(), answer.getLast().toString());
+        return new Answer(
+                ((Number) answer.getFirst()).intValue(), answer.getLast().toString());
     }
 
     private static JsonElement succeeded(String path, Answer answer) {

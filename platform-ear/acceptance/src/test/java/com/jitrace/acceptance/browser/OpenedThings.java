@@ -52,7 +52,8 @@ record OpenedThings(SharedSite site) {
                                 + "\",\"advice\":{\"despatch\":\"DN-1\",\"lines\":[{\"gtin\":\"4012345000009\",\"quantity\":6}]}}");
         followAShipment();
         // no event has this type, so nothing is sent
-        as("brand-admin").post("/api/v1/webhooks", "{\"url\":\"" + site.url() + "/\",\"types\":[\"webhook.test\"]}");
+        as("brand-admin")
+                .post("/api/v1/webhooks", "{\"url\":\"" + site.url() + "/\",\"types\":[\"vouchers.used-up\"]}");
     }
 
     private void followAShipment() {

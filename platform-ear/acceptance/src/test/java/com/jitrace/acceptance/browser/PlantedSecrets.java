@@ -56,7 +56,8 @@ final class PlantedSecrets {
 
     void plant() throws IOException {
         List<String> said = new ArrayList<>();
-        FirstBrandCommand.run(site.home(), List.of("--name", "Alpine Tea", "--prefix", "7612345", "--admin", ADMIN), said::add);
+        FirstBrandCommand.run(
+                site.home(), List.of("--name", "Alpine Tea", "--prefix", "7612345", "--admin", ADMIN), said::add);
         join(said.getLast(), ADMIN);
         admitTheRival();
         try (Desk desk = Desk.signIn(site, browser, ADMIN, FirstDayWalk.PASSWORD)) {
@@ -64,7 +65,13 @@ final class PlantedSecrets {
             plantAccess(admin);
             sellAnItem(admin);
             plantPartnersLinks(admin);
-            keep("password", desk.open("team").click("help-" + SECOND_ADMIN).page().getByTestId("password-link").innerText());
+            keep(
+                    "password",
+                    desk.open("team")
+                            .click("help-" + SECOND_ADMIN)
+                            .page()
+                            .getByTestId("password-link")
+                            .innerText());
         }
     }
 
@@ -99,19 +106,24 @@ final class PlantedSecrets {
     }
 
     private static String invite(BrowserClient admin, String login, String role) {
-        JsonObject invitation = admin.post("people/invitations", "{'login':'%s','name':'Colleague','roles':['%s']}", login, role);
+        JsonObject invitation =
+                admin.post("people/invitations", "{'login':'%s','name':'Colleague','roles':['%s']}", login, role);
         return "/console/join.xhtml#" + text(invitation, "token");
     }
 
     private void sellAnItem(BrowserClient admin) {
         admin.record("fields", "{'id':'cost','target':'PRODUCT','type':'TEXT','label':'Purchase cost','shown':false}");
-        admin.record("products", "{'gtin':'%s','name':'Mountain tea','attributes':{'x.cost':'%s'}}", GTIN, PURCHASE_COST);
-        String product = text(admin.get("/api/v1/products").getAsJsonArray().get(0).getAsJsonObject(), "id");
+        admin.record(
+                "products", "{'gtin':'%s','name':'Mountain tea','attributes':{'x.cost':'%s'}}", GTIN, PURCHASE_COST);
+        String product =
+                text(admin.get("/api/v1/products").getAsJsonArray().get(0).getAsJsonObject(), "id");
         batch = text(admin.record("batches", "{'product':'%s','count':2}", product), "batch");
         String approval = text(admin.post("batches/" + batch + "/exports", "{'format':'csv'}"), "approval");
         String job;
         try (Desk second = Desk.signIn(site, browser, SECOND_ADMIN, FirstDayWalk.PASSWORD)) {
-            job = text(new BrowserClient(second).record("approvals/" + approval + "/decisions", "{'approve':true}"), "outcome");
+            job = text(
+                    new BrowserClient(second).record("approvals/" + approval + "/decisions", "{'approve':true}"),
+                    "outcome");
         }
         String download = text(admin.post("exports/" + job.replace("job:", "") + "/links", "{}"), "href");
         secrets.add(download.replaceFirst(".*/", ""));
@@ -122,16 +134,22 @@ final class PlantedSecrets {
         links.put("cap", "/h/" + code + first[4]);
         admin.record("releases", "{'batch':'%s','first':0,'last':1}", batch);
         admin.record("sales", "{'codes':['%s'],'region':'DE-HH'}", code);
-        keep("report", text(admin.post("items/" + GTIN + "/" + code + "/reports", "{'kind':'COPIED','shop':'Kiosk'}"), "status"));
+        keep(
+                "report",
+                text(
+                        admin.post("items/" + GTIN + "/" + code + "/reports", "{'kind':'COPIED','shop':'Kiosk'}"),
+                        "status"));
     }
 
     private void plantPartnersLinks(BrowserClient admin) {
-        String dealer = text(admin.record("tiers", "{'name':'Dealer','preset':'DISTRIBUTOR','places':['DE']}"), "party");
+        String dealer =
+                text(admin.record("tiers", "{'name':'Dealer','preset':'DISTRIBUTOR','places':['DE']}"), "party");
         admin.record("shipments", "{'batch':'%s','first':1,'last':1,'to':'%s'}", batch, dealer);
         String transport = firstId(admin.post("transports", "{'to':'%s','trackingNumber':'TR-1'}", dealer));
         keep("driver", text(admin.post("transports/" + transport + "/links", "{}"), "url"));
 
-        String supplier = text(admin.record("tiers", "{'name':'Foundry','preset':'SUPPLIER','places':['DE']}"), "party");
+        String supplier =
+                text(admin.record("tiers", "{'name':'Foundry','preset':'SUPPLIER','places':['DE']}"), "party");
         String part = firstId(admin.record("internal-products", "{'name':'Tin'}"));
         admin.record("parts/" + part, "{'tracing':'PIECE'}");
         admin.record("allotments", "{'party':'%s','product':'%s','codes':10}", supplier, part);

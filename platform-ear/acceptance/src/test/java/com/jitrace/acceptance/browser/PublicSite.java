@@ -1,6 +1,5 @@
 package com.jitrace.acceptance.browser;
 
-import java.net.URI;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.Running;
@@ -12,6 +11,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,10 +44,14 @@ final class PublicSite implements Site, AutoCloseable {
         return Running.start(
                 home,
                 Map.of(
-                        "JITRACE_DEMO", "false",
-                        "JITRACE_PORT", String.valueOf(on),
-                        "JITRACE_BASE_URL", "https://" + NAME,
-                        "JITRACE_NAME_SERVER", names.address()));
+                        "JITRACE_DEMO",
+                        "false",
+                        "JITRACE_PORT",
+                        String.valueOf(on),
+                        "JITRACE_BASE_URL",
+                        "https://" + NAME,
+                        "JITRACE_NAME_SERVER",
+                        names.address()));
     }
 
     /** The proxy keeps running. */
@@ -77,9 +81,12 @@ final class PublicSite implements Site, AutoCloseable {
         return home;
     }
 
-    /** A browser that resolves the public name to this machine. */
+    /** A browser that resolves the public name to this machine, and takes the test's certificate for service workers too. */
     Browser browser(Playwright playwright) {
-        return ChromiumFinder.launch(playwright, "--host-resolver-rules=MAP " + NAME + " 127.0.0.1:" + proxy.port());
+        return ChromiumFinder.launch(
+                playwright,
+                "--host-resolver-rules=MAP " + NAME + " 127.0.0.1:" + proxy.port(),
+                "--ignore-certificate-errors");
     }
 
     /** A connection through the proxy from this address of the machine. */

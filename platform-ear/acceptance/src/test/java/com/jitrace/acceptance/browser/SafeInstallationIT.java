@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Timeout;
 class SafeInstallationIT {
     private static final List<String> CLOSED_PATHS =
             List.of("/chain/entries/0", "/chain/blocks?from=1", "/chain/tile/entries/000.p/9", "/epcis/events");
-    private static final List<String> RIVALS_QUESTIONS = List.of(
-            "/api/v1/events", "/api/v1/submissions", "/api/v1/batches", "/api/v1/transports", "/epcis/events");
+    private static final List<String> RIVALS_QUESTIONS =
+            List.of("/api/v1/events", "/api/v1/submissions", "/api/v1/batches", "/api/v1/transports", "/epcis/events");
     private static final List<String> PUBLIC_PATHS =
             List.of("/", "/demo", "/trust/", "/health/ready", "/chain/genesis", "/chain/checkpoint", "/chain/network");
 
@@ -57,14 +57,16 @@ class SafeInstallationIT {
             Backups.restore(site.home(), backups, key, "--without-newer");
             site.startServer();
             theDataAreBackAndTheLinksHaveEnded(site, browser, planted);
-            System.out.println("safe installation: " + planted.secrets().size() + " secrets in no log, answer or backup");
+            System.out.println(
+                    "safe installation: " + planted.secrets().size() + " secrets in no log, answer or backup");
         }
     }
 
     private static void noPublicAnswerHasASecret(PublicSite site, Browser browser, PlantedSecrets planted) {
         try (Desk outsider = Desk.stranger(site, browser, "/")) {
             BrowserClient client = new BrowserClient(outsider);
-            PUBLIC_PATHS.forEach(path -> assertThat(client.fetch(path).body()).as(path).doesNotContain(planted.secrets()));
+            PUBLIC_PATHS.forEach(
+                    path -> assertThat(client.fetch(path).body()).as(path).doesNotContain(planted.secrets()));
             for (String query : List.of("", "?format=json")) {
                 assertThat(client.fetch("/c/" + planted.code() + query).body().replace(planted.code(), ""))
                         .contains("SOLD")
@@ -76,10 +78,16 @@ class SafeInstallationIT {
     private static void nobodyElseLearnsOfTheSale(PublicSite site, Browser browser, PlantedSecrets planted) {
         try (Desk outsider = Desk.stranger(site, browser, "/");
                 Desk rival = Desk.signIn(site, browser, PlantedSecrets.RIVAL, FirstDayWalk.PASSWORD)) {
-            CLOSED_PATHS.forEach(path -> assertThat(new BrowserClient(outsider).fetch(path).status()).as(path).isIn(401, 403));
+            CLOSED_PATHS.forEach(
+                    path -> assertThat(new BrowserClient(outsider).fetch(path).status())
+                            .as(path)
+                            .isIn(401, 403));
             BrowserClient client = new BrowserClient(rival);
-            assertThat(client.fetch("/chain/state/item/" + planted.batch() + "/0").status()).isEqualTo(403);
-            assertThat(client.fetch("/api/v1/batches/" + planted.batch()).status()).isEqualTo(404);
+            assertThat(client.fetch("/chain/state/item/" + planted.batch() + "/0")
+                            .status())
+                    .isEqualTo(403);
+            assertThat(client.fetch("/api/v1/batches/" + planted.batch()).status())
+                    .isEqualTo(404);
             RIVALS_QUESTIONS.forEach(path -> assertThat(client.get(path).toString())
                     .as(path)
                     .doesNotContain(planted.batch(), "retail_selling", "DE-HH"));
@@ -102,11 +110,13 @@ class SafeInstallationIT {
     /** A search finds nothing in a compressed file either. */
     private static void onlyTheRecoveryKeyOpens(Path backups, Path key) throws IOException {
         try (Stream<Path> files = Files.list(backups)) {
-            List<Path> archives = files.filter(file -> file.toString().contains(".tar.gz")).toList();
+            List<Path> archives =
+                    files.filter(file -> file.toString().contains(".tar.gz")).toList();
             assertThat(archives).isNotEmpty();
             for (Path archive : archives) {
                 try (InputStream stolen = Files.newInputStream(archive);
-                        InputStream opened = new GZIPInputStream(BackupDecryptor.of(List.of(key)).open(archive))) {
+                        InputStream opened = new GZIPInputStream(
+                                BackupDecryptor.of(List.of(key)).open(archive))) {
                     assertThatThrownBy(() -> new GZIPInputStream(stolen)).isInstanceOf(ZipException.class);
                     assertThat(opened.readAllBytes()).isNotEmpty();
                 }
@@ -120,7 +130,8 @@ class SafeInstallationIT {
                 Desk supplier = Desk.stranger(site, browser, planted.link("order"));
                 Desk invited = Desk.stranger(site, browser, planted.link("invitation"));
                 Desk reporter = Desk.stranger(site, browser, planted.link("report"))) {
-            assertThat(new BrowserClient(admin).get("/api/v1/products").toString()).contains(PlantedSecrets.PURCHASE_COST);
+            assertThat(new BrowserClient(admin).get("/api/v1/products").toString())
+                    .contains(PlantedSecrets.PURCHASE_COST);
             assertThat(consumer.page().getByTestId("verdict")).hasAttribute("data-state", "SOLD");
             assertThat(supplier.page().getByTestId("link-ended")).isVisible();
             assertThat(invited.page().getByTestId("gone")).isVisible();

@@ -273,7 +273,7 @@ class MonthlyReportTest {
                 .the(TeamService.class)
                 .invite(address, address, Set.of(Role.BRAND_USER), MailRecipient.read(address, Language.ENGLISH)));
         return TestPeople.join(
-                lastMail(address).getBodyPart(0).getContent().toString().strip().replaceFirst("(?s).*=", ""));
+                lastMail(address).getBodyPart(0).getContent().toString().strip().replaceFirst("(?s).*#", ""));
     }
 
     private static List<String> inbox(String address) {

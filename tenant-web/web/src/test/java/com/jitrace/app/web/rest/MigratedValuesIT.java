@@ -71,32 +71,45 @@ class MigratedValuesIT {
     }
 
     @Test
-void theLinksOfAnApplicantAndOfAMailAddressAreKept() throws IOException {
- SignedInUser person = BRAND.organisation.person(Role.BRAND_USER);
- long now = TestApplication.running().clock().millis();
- String script = Files.readString(MIGRATIONS.resolveSibling("control/V100__secret_links.sql"));
- // the old columns are gone, so a row with them stands in for each table
- String ofApplications = statementWith("'APPLICATION'", script).replace("FROM application",
-   "FROM (SELECT '%s' AS key_hash, 'applied' AS id, %d AS created_at) old".formatted(SecretTokens.sha256("key"), now));
- String ofMailboxes = statementWith("'MAIL_ADDRESS'", script).replace("FROM mailbox",
-   "FROM (SELECT '%s' AS token_hash, '%s' AS account_id, %d AS token_until)".formatted(SecretTokens.sha256("code"), person.accountId(), now + 60_000));
- SecretLinkService links = TestApplication.running().the(SecretLinkService.class);
+    void theLinksOfAnApplicantAndOfAMailAddressAreKept() throws IOException {
+        SignedInUser person = BRAND.organisation.person(Role.BRAND_USER);
+        long now = TestApplication.running().clock().millis();
+        String script = Files.readString(MIGRATIONS.resolveSibling("control/V100__secret_links.sql"));
+        // the old columns are gone, so a row with them stands in for each table
+        String ofApplications = statementWith("'APPLICATION'", script)
+                .replace(
+                        "FROM application",
+                        "FROM (SELECT '%s' AS key_hash, 'applied' AS id, %d AS created_at) old"
+                                .formatted(SecretTokens.sha256("key"), now));
+        String ofMailboxes = statementWith("'MAIL_ADDRESS'", script)
+                .replace(
+                        "FROM mailbox",
+                        "FROM (SELECT '%s' AS token_hash, '%s' AS account_id, %d AS token_until)"
+                                .formatted(SecretTokens.sha256("code"), person.accountId(), now + 60_000));
+        SecretLinkService links = TestApplication.running().the(SecretLinkService.class);
 
- TestApplication.running().the(Databases.class).control(session -> {
-  Sql.of(ofApplications).execute(session);
-  Sql.of(ofMailboxes).execute(session);
+        TestApplication.running().the(Databases.class).control(session -> {
+            Sql.of(ofApplications).execute(session);
+            Sql.of(ofMailboxes).execute(session);
 
-  assertThat(links.listOpen(SecretLinkPurpose.APPLICATION, List.of("applied"))).extracting(SecretLink::hash).containsExactly(SecretTokens.sha256("key"));
-  assertThat(links.listOpen(SecretLinkPurpose.MAIL_ADDRESS, List.of(person.accountId()))).extracting(SecretLink::hash).containsExactly(SecretTokens.sha256("code"));
-  return true;
- });
-}
+            assertThat(links.listOpen(SecretLinkPurpose.APPLICATION, List.of("applied")))
+                    .extracting(SecretLink::hash)
+                    .containsExactly(SecretTokens.sha256("key"));
+            assertThat(links.listOpen(SecretLinkPurpose.MAIL_ADDRESS, List.of(person.accountId())))
+                    .extracting(SecretLink::hash)
+                    .containsExactly(SecretTokens.sha256("code"));
+            return true;
+        });
+    }
 
-private static String statementWith(String text, String script) {
- return Stream.of(script.split(";\n")).filter(one -> one.contains(text)).findFirst().orElseThrow();
-}
+    private static String statementWith(String text, String script) {
+        return Stream.of(script.split(";\n"))
+                .filter(one -> one.contains(text))
+                .findFirst()
+                .orElseThrow();
+    }
 
-private static void migrate(String file) throws IOException {
+    private static void migrate(String file) throws IOException {
         List<String> statements =
                 List.of(Files.readString(MIGRATIONS.resolve(file)).split(";\n"));
         TestApplication.running().the(Databases.class).of(BRAND.organisation.id(), session -> {
