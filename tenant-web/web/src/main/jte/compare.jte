@@ -31,11 +31,8 @@
         alt="${one.words()}" loading="lazy" data-testid="item-picture" /></a>@endfor</p>
   @endif
   @if(!page.signs().isEmpty())
-    <p>${text.say("page.signs")}</p>
+    <h3>${text.say("page.signs")}</h3>
     <ul class="numbered" lang="${page.productSection().language()}"
         data-testid="signs">@for(var sign : page.signs())<li><bdi>${sign}</bdi></li>@endfor</ul>
-  @endif
-  @if(comparing.total() > 0 && comparing.outcome().isEmpty())
-    <p class="choice"><a class="button plain" href="${comparing.start()}" data-testid="compare-start">${text.say("compare.start")}</a></p>
   @endif
 @endif

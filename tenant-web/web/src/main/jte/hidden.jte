@@ -4,11 +4,10 @@
 @param String inner = ""
 !{var text = page.text();}
 !{var seal = page.sealSection();}
-!{var offers = page.productSection().offer();}
+!{var offers = page.productSection().offerForHiddenCode();}
 !{var asksPlace = seal.opens() && !page.place().isGiven();}
 <form method="post" action="${seal.address()}" id="hidden-code" data-country="${page.place().likelyCountry()}"
     data-wait="${text.say("locate.waiting")}">
-  @if(seal.opens())<p>${text.say("voucher.opened.how")}</p>@endif
   @if(typed)
     <label for="inner">${text.say("m.field.inner")}</label>
     <p class="hint" id="hint">${text.say("voucher.how")} ${text.say("m.field.inner.hint")}</p>
@@ -22,11 +21,20 @@
           data-testid="opened-city" />
     </div>
   @endif
+  @if(seal.opens() && !asksPlace)
+    <p data-testid="opened-place">${text.say("voucher.opened.place", seal.place())}</p>
+    <details>
+      <summary data-testid="other-city">${text.say("voucher.opened.other")}</summary>
+      <label for="opened-city">${text.say("place.label")}</label>
+      <input id="opened-city" name="city" type="text" maxlength="80" autocomplete="address-level2" data-testid="opened-city" />
+    </details>
+  @endif
   @if(seal.opens())
-    <button class="button own" aria-live="polite"
+    <button class="button" aria-live="polite"
         data-testid="use-hidden">${text.say(offers.isEmpty() ? "voucher.opened" : "voucher.opened.get")}</button>
+    <p class="soft">${text.say("voucher.opened.how")}</p>
   @else
-    <button class="button own" data-testid="use-hidden">${text.say(offers.getFirst().collected() ? "voucher.again" : "voucher.get")}</button>
+    <button class="button" data-testid="use-hidden">${text.say(offers.getFirst().collected() ? "voucher.again" : "voucher.get")}</button>
   @endif
 </form>
 @if(asksPlace)

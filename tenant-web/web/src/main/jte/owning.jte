@@ -19,6 +19,9 @@
     @if(owning.hasHiddenCode())
       <p><a href="${owning.link("claim")}" data-testid="bought-new">${text.say("owning.bought-new")}</a></p>
     @endif
+    @for(var offer : page.productSection().ownersOffer())
+      <p><a href="${page.sealSection().address()}" data-testid="to-voucher">${text.say(offer.collected() ? "voucher.again" : "voucher.get")}</a></p>
+    @endfor
     <p><a href="${owning.link("item")}" data-testid="mine">${text.say("owning.mine")}</a></p>
   </section>
   !{var warnings = owning.warnings();}

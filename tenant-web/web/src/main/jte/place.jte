@@ -4,8 +4,7 @@
 !{var provinces = place.provinces();}
 !{var cities = place.cities();}
 !{var candidates = place.candidates();}
-<details open="${place.isOpen()}" id="place">
-  <summary data-testid="check-place">${text.say("place.title")}</summary>
+<div class="below" id="place" hidden="${!place.isOpen()}">
   <p id="unlocated" class="step look" tabindex="-1" hidden="hidden" data-testid="unlocated">${text.say("locate.failed")}</p>
   @if(!candidates.isEmpty())
     <p class="look">${text.say("place.candidates")}</p>
@@ -57,5 +56,4 @@
   @else
     <p><a href="${place.provincesLink()}" data-testid="place-list">${text.say("place.list")}</a></p>
   @endif
-  <p class="soft" id="own-place">${text.say("place.why")}</p>
-</details>
+</div>

@@ -4,16 +4,14 @@
 !{var product = page.productSection();}
 !{var blocks = product.look().blocks();}
 !{var pictures = page.pictures();}
-!{var sellers = page.detailsSection().sellers();}
 !{var corrections = page.detailsSection().corrections();}
 <section class="card goods" data-testid="product">
-  <h2 class="product" lang="${product.language()}" data-testid="product-name">@if(!pictures.isEmpty() && blocks.getFirst() != ItemPageBlock.PICTURES)<img
-      src="${pictures.getFirst().small()}" alt="" />@endif<bdi>${page.title()}</bdi></h2>
+  <h2>${text.say("page.product")}</h2>
   @for(var block : blocks)
     @if(block == ItemPageBlock.PICTURES && !pictures.isEmpty() && page.comparing().step() == 0)
       <div class="gallery">@for(var one : pictures)<a href="${one.address()}"><img src="${one.small()}" alt="${one.words()}"
-          loading="${one.equals(pictures.getFirst()) ? "eager" : "lazy"}" data-testid="picture" /></a>@endfor</div>
-    @elseif(block == ItemPageBlock.VOUCHER)
+          loading="lazy" data-testid="picture" /></a>@endfor</div>
+    @elseif(block == ItemPageBlock.VOUCHER && !page.card().usesHiddenCode())
       @for(var offer : product.offer())
         <div class="voucher" data-testid="voucher-offer">
           <h3 dir="auto">${offer.title(text)}</h3>
@@ -36,21 +34,7 @@
         </div>
       @endfor
     @elseif(block == ItemPageBlock.SIGNS && (page.isComparable() || !page.signs().isEmpty()))
-      <div id="compare">
-        <h3>${text.say("ask.item")} <span class="soft">${text.say("ask.item.text")}</span></h3>
-        @template.compare(page)
-      </div>
-    @elseif(block == ItemPageBlock.SHOPS && !sellers.isEmpty())
-      <div data-testid="vendors">
-        <h3>${text.say("page.vendors")}</h3>
-        <ul>
-          @for(var one : sellers)
-            <li><bdi>@if(one.link().isEmpty())${one.name()}@else<a href="${one.link()}"
-                rel="noopener nofollow">${one.name()}</a>@endif</bdi> · ${one.where()}</li>
-          @endfor
-        </ul>
-        @if(page.detailsSection().isMoreShops())<p class="soft">${text.say("page.more-shops")}</p>@endif
-      </div>
+      <div id="compare">@template.compare(page)</div>
     @elseif(block == ItemPageBlock.LINKS && !product.links().isEmpty())
       <div data-testid="brand-links">
         @for(var link : product.links())
@@ -59,6 +43,10 @@
       </div>
     @endif
   @endfor
+  <div data-testid="origin">
+    <h3>${text.say("page.origin")}</h3>
+    @template.facts(java.util.stream.Stream.concat(page.journeySection().origin().stream(), page.facts().stream()).toList())
+  </div>
   @if(!corrections.isEmpty())
     <div data-testid="changed">
       <h3>${text.say("page.changed")}</h3>

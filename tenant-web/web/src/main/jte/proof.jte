@@ -11,6 +11,7 @@
   <p>${text.say("check.how")}</p>
   <noscript><p>${text.say("check.noscript")}</p></noscript>
   <p id="check-result" role="status" data-testid="check-result"></p>
+  <p><button type="button" id="check-again" hidden="hidden" data-testid="check-again">${text.say("m.again")}</button></p>
   <div id="check-proved" class="step" hidden="hidden" data-testid="check-proved"></div>
   <ul class="marks" id="check-steps" data-testid="check-steps"></ul>
   <p>${text.say("check.limits")}</p>

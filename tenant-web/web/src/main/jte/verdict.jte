@@ -1,47 +1,38 @@
 @param com.jitrace.app.web.publicpage.ItemPage page
-@param boolean maps
+@param com.jitrace.app.web.template.TemplateContext parts
 !{var text = page.text();}
 !{var card = page.card();}
-!{var owning = page.owning();}
-<section class="verdict ${page.colour()}" data-testid="verdict" data-state="${page.state()}" aria-labelledby="headline">
-  @for(var reason : page.packReasons())
-    @if(reason.stops())
-      <p class="reason red" data-testid="pack-reason">${reason.in(text)}</p>
+!{var rows = card.rows();}
+<section class="answer" data-testid="verdict" data-state="${page.state()}" data-colour="${card.colour()}" aria-labelledby="headline">
+  <div class="verdict ${card.colour()}">
+    <h1 id="headline" data-testid="headline">@template.icon(card.symbol())<span>${card.headline()}</span></h1>
+    @for(var reason : page.packReasons())
+      @if(reason.stops())
+        <p class="reason red" data-testid="pack-reason">${reason.in(text)}</p>
+      @endif
+    @endfor
+    <p class="advice" data-testid="advice">${card.advice()}</p>
+    @for(var reason : page.packReasons())
+      @if(!reason.stops())
+        <p class="${reason.isNote() ? "note" : "reason amber"}" data-testid="pack-reason">${reason.in(text)}</p>
+      @endif
+    @endfor
+    @if(rows.isEmpty() && !card.sale().isEmpty())
+      <p class="note" data-testid="since-sale">${card.sale()}</p>
     @endif
-  @endfor
-  <p class="label">@template.icon(card.symbol())${page.label()}</p>
-  <h1 id="headline" data-testid="headline">${page.headline()}</h1>
-  <p class="advice" data-testid="advice">${page.advice()}</p>
-  @for(var reason : page.packReasons())
-    @if(!reason.stops())
-      <p class="${reason.isNote() ? "note" : "reason amber"}" data-testid="pack-reason">${reason.in(text)}</p>
+    @for(var note : page.notes())
+      <p class="note" data-testid="note">${note}</p>
+    @endfor
+  </div>
+  @if(rows.isPresent())
+    @template.rows(page, rows.get())
+  @endif
+  <div class="below">
+    @if(card.usesHiddenCode())
+      @template.hidden(page = page, parts = parts, typed = false)
+    @else
+      !{var button = card.button();}
+      <a class="button" href="${button.address()}" rel="noopener" data-testid="${button.id()}">${button.words()}</a>
     @endif
-  @endfor
-  @if(!card.earlierChecks().isEmpty())
-    <p class="note" data-testid="earlier-checks">${card.earlierChecks()}</p>
-  @endif
-  @if(!card.facts().isEmpty())
-    <p class="note" data-testid="since-sale">${card.facts()}</p>
-  @endif
-  @for(var note : page.notes())
-    <p class="note" data-testid="note">${note}</p>
-  @endfor
-  @if(page.isPlaceAsked())
-    @template.comparison(page, maps)
-  @endif
-  @if(page.state().equals("UNAVAILABLE"))
-    <a class="button" href="${card.again()}" data-testid="again">${text.say("m.again")}</a>
-  @endif
-  @if(card.isWarning())
-    <a class="button" href="${card.report()}" data-testid="report-now">${text.say("page.report")}</a>
-  @endif
-  @if(card.isOtherRegion())
-    <a class="button plain" href="${card.reportOf("UNAUTHORISED_SELLER")}" data-testid="report-now">${text.say("page.report-shop")}</a>
-  @endif
-  @if(page.state().equals("MATCH") && page.isComparable())
-    <a class="button" href="#compare">${text.say("page.compare")}</a>
-  @endif
-  @if(owning.claimable())
-    <a class="button plain" href="${owning.link("claim")}" data-testid="claim">${text.say("owning.bought")}</a>
-  @endif
+  </div>
 </section>

@@ -10,7 +10,7 @@ function offerList() {
   button.textContent = label;
   const notice = document.getElementById('unlocated');
   notice.hidden = false;
-  list.open = true;
+  list.hidden = false;
   notice.focus({ preventScroll: true });
   list.scrollIntoView();
 }
@@ -22,6 +22,7 @@ button.addEventListener('click', async event => {
   event.preventDefault();
   if (button.textContent !== label) return;
   button.textContent = button.dataset.wait;
+  document.getElementById('own-place').hidden = false;
   choosing = false;
   const silence = setTimeout(offerList, ANSWER_MILLIS_MAX);
   const cities = await nearbyCities(button.dataset.country).catch(() => []);

@@ -50,18 +50,33 @@ function regionsAround(here, regions) {
 const position = () =>
   new Promise((found, failed) => navigator.geolocation.getCurrentPosition(found, failed, { maximumAge: POSITION_AGE_MILLIS_MAX }));
 
+async function townsOf(country) {
+  const [limits, ...cities] = await lines('/static/towns.txt?country=' + country);
+  const [tolerance, reach] = limits.map(Number);
+  return { tolerance, reach, cities };
+}
+
 /**
- * The codes of the nearest city and of up to three more within the tolerance, as the server's Towns.near finds them. Far from the
- * country they are regions. Empty far from any town; rejects if the browser gives no position.
+ * A cell of the regions' map is too coarse near a border, so it only chooses the country whose towns, with those just
+ * behind its border, decide.
+ */
+async function citiesAbroad(here) {
+  const regions = regionsAround(here, await lines('/static/region-cells.txt?lang=en'));
+  if (!regions.length) return [];
+  const { cities, reach } = await townsOf(regions[0].code.slice(0, 2));
+  const places = citiesAround(here, cities, reach);
+  return places.length ? places : regions;
+}
+
+/**
+ * The codes of the nearest city and of up to three more within the tolerance, as the server's Towns.near finds them. Empty far from
+ * any town; rejects if the browser gives no position.
  */
 export async function nearbyCities(country) {
-  const [{ coords: here }, [limits, ...cities]] = await Promise.all([position(), lines('/static/towns.txt?country=' + country)]);
-  const [tolerance, reach] = limits.map(Number);
+  const [{ coords: here }, { tolerance, reach, cities }] = await Promise.all([position(), townsOf(country)]);
   let places = citiesAround(here, cities, reach);
   // of other countries the file has only the towns just behind the border
-  if (!places.length || (!places[0].code.startsWith(country) && places[0].away > tolerance)) {
-    places = regionsAround(here, await lines('/static/region-cells.txt?lang=en'));
-  }
+  if (!places.length || (!places[0].code.startsWith(country) && places[0].away > tolerance)) places = await citiesAbroad(here);
   return places
     .filter(place => place.away <= places[0].away + tolerance)
     .slice(0, CITIES_MAX)

@@ -10,6 +10,8 @@ let waiting = false;
 
 box.hidden = !city.value;
 
+const hiddenField = (name, value) => Object.assign(document.createElement('input'), { type: 'hidden', name, value });
+
 /** Some web views never answer. The next tap then sends the form, with or without a city. */
 function offerBox() {
   waiting = false;
@@ -30,6 +32,7 @@ form.addEventListener('submit', async event => {
   if (city.value) return;
   waiting = false;
   button.textContent = label;
-  if (cities.length) form.append(Object.assign(document.createElement('input'), { type: 'hidden', name: 'near', value: cities.join(',') }));
+  // the server then shows the place, and records nothing until the consumer has accepted it
+  if (cities.length) form.append(hiddenField('near', cities.join(',')), hiddenField('unseen', 'true'));
   form.submit();
 });

@@ -2,7 +2,8 @@
 (() => {
   const {nonce} = document.currentScript, panel = document.getElementById('check'), {dataset} = panel;
   const result = document.getElementById('check-result'), list = document.getElementById('check-steps');
-  const SIGNS = {ok: '✓', no: '✗', none: '—'}, AGAIN_AFTER_MILLIS = 1500, PLACE = ['region', 'division', 'near'];
+  const again = document.getElementById('check-again');
+  const SIGNS = {ok: '✓', no: '✗', none: '—'}, AGAIN_AFTER_MILLIS = 1500, ANSWER_MILLIS_MAX = 20000, PLACE = ['region', 'division', 'near'];
 
   // a module is let in by its hash and this page's nonce; what it exports is asked for afterwards
   const load = (address, integrity) => new Promise((done, failed) => {
@@ -116,27 +117,30 @@
   async function check() {
     const words = await panel.words();
     result.textContent = words['check.working'];
-    try {
-      const {answer, found} = await prove(), page = await load('/static/proved.js', dataset.proved);
-      const steps = [...found.steps, ...await pictures(answer), ...await itemFiles(answer), page.compare(words, answer)];
-      page.write(words, found, answer);
-      const all = steps.every(step => step.result === 'ok') ? 'ok' : steps.some(step => step.result === 'no') ? 'no' : 'none';
-      show(words, {steps, facts: found.facts}, all);
-    } catch (broken) {
-      show(words, {steps: [], facts: {}}, 'failed');
-    }
+    const {answer, found} = await prove(), page = await load('/static/proved.js', dataset.proved);
+    const steps = [...found.steps, ...await pictures(answer), ...await itemFiles(answer), page.compare(words, answer)];
+    page.write(words, found, answer);
+    const all = steps.every(step => step.result === 'ok') ? 'ok' : steps.some(step => step.result === 'no') ? 'no' : 'none';
+    show(words, {steps, facts: found.facts}, all);
+    again.hidden = true;
+  }
+
+  // a check that ends after its deadline still shows its result
+  async function start() {
+    again.hidden = true;
+    delete result.dataset.result;
+    const fail = () => {
+      show({'check.all.failed': dataset.failed}, {steps: [], facts: {}}, 'failed');
+      again.hidden = false;
+    };
+    const deadline = setTimeout(fail, ANSWER_MILLIS_MAX);
+    await check().catch(fail);
+    clearTimeout(deadline);
   }
 
   // files.js asks the same of the same proof
   Object.assign(panel, {prove, sha256});
   panel.words = () => json('/proof/words?lang=' + document.documentElement.lang);
-  let started = false;
-  panel.addEventListener('toggle', async () => {
-    if (!panel.open || started) return;
-    started = true;
-    delete result.dataset.result;
-    await check().catch(() => show({'check.all.failed': dataset.failed}, {steps: [], facts: {}}, 'failed'));
-    // a check that could not run is tried again when the panel is next opened
-    started = result.dataset.result !== 'failed';
-  });
+  panel.addEventListener('toggle', () => panel.open && (!result.textContent || !again.hidden) && start());
+  again.addEventListener('click', start);
 })();

@@ -75,8 +75,8 @@ export function compare(words, answer) {
   // several states share the words about a code's checks, and those about an opened item
   const doubted = answer.reasons.some(reason => reason.question === 'HISTORY' && reason.answer !== 'FITS');
   const opened = answer.reasons.some(reason => reason.id === 'status.opened');
-  const states = [state, doubted && 'REPEATED', opened && 'OPENED'].filter(Boolean);
-  const fits = isOf(words, states, 'label', said('[data-state] .label')) && isOf(words, states, 'head', said('#headline'))
+  const states = [state, doubted && 'REPEATED', opened && 'OPENED', answer.assessment !== 'WARNING' && 'CAP'].filter(Boolean);
+  const fits = isOf(words, states, 'head', said('#headline'))
     && isOf(words, states, 'text', said('[data-state] .advice')) && said('.brand') === tidy(answer.brand || 'JiTrace')
     // the number of checks may have grown since the page was made
     && (state !== answer.state || (doubted && state !== 'SOLD') || top.includes(tidy(answer.headline)))

@@ -103,9 +103,7 @@ final class AssemblyWalk {
 
     void holdAndRecall() throws IOException {
         try (Visitor visitor = new Visitor(site, site.browser())) {
-            assertThat(visitor.read(link, "en"))
-                    .contains("No sale or recall is on record.")
-                    .doesNotContain(batch, "S-0");
+            assertThat(visitor.read(link, "en")).contains("Not sold yet.").doesNotContain(batch, "S-0");
             assertThat(visitor.section("inside"))
                     .contains(ShaftSupplyWalk.NAME, "2 pieces · built in on ", "made by an authorised supplier")
                     .doesNotContain("Nordlicht");

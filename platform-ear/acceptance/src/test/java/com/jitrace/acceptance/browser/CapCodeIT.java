@@ -67,7 +67,7 @@ class CapCodeIT {
     }
 
     @Test
-    void oneTapRecordsTheCityAndGivesTheVoucherAndOnlyTheScanHasTheHiddenCode() throws IOException {
+    void theCityIsShownAndThenRecordedWithTheVoucherAndOnlyTheScanHasTheHiddenCode() throws IOException {
         SealedLabel bottle = bottles.next();
         long inExport = Search.in(site.started().home(), bottle.hidden()).found(bottle.hidden());
         List<String> addresses = new ArrayList<>();
@@ -81,17 +81,19 @@ class CapCodeIT {
             assertThat(page.getByTestId("opened-city")).isHidden();
             weigh(page);
             Screenshots.ofWindow(page, "cap-2-scanned");
+            page.getByTestId("use-hidden").tap();
+            says(page, "opened-place", "广东省汕头市");
 
             page.getByTestId("use-hidden").tap();
-            says(page, "opened", "在广东省汕头市开封");
+            says(page, "opened", "在汕头市开封");
             says(page, "voucher", "CAP-");
             Assertions.assertThat(Accessibility.violations(page)).isEmpty();
             Screenshots.ofWindow(page, "cap-3-voucher");
 
             new OrganisationClient(site, site.apiKey("brand-admin")).settle();
             page.navigate(bottle.link());
-            says(page, "headline", "在广东省汕头市开封");
-            assertThat(page.getByTestId("verdict")).hasClass("verdict blue");
+            says(page, "headline", "在汕头市开封");
+            assertThat(page.getByTestId("verdict")).hasAttribute("data-colour", "blue");
             weigh(page);
             Screenshots.ofWindow(page, "cap-4-opened");
             page.getByTestId("check-open").tap();
@@ -115,7 +117,7 @@ class CapCodeIT {
         try (Desk desk = Desk.signIn(site, "brand-admin")) {
             desk.page().navigate(site.url() + "/console/search.xhtml?lang=zh-CN&q=" + bottle.hidden());
             desk.shown("cap-5-search").click("find-hidden").click("job-item");
-            says(desk.page(), "item-opened", "在广东省汕头市开封");
+            says(desk.page(), "item-opened", "在汕头市开封");
             desk.shown("cap-6-item")
                     .click("opens-unopened")
                     .click("withdraw-opened")
@@ -147,7 +149,7 @@ class CapCodeIT {
             page.getByTestId("opened-city").fill("深圳");
             Screenshots.ofWindow(page, "cap-8-no-script");
             page.getByTestId("use-hidden").tap();
-            says(page, "opened", "在广东省深圳市开封");
+            says(page, "opened", "在深圳市开封");
             says(page, "voucher", "CAP-");
         }
     }
@@ -164,7 +166,7 @@ class CapCodeIT {
             page.getByTestId("use-hidden").tap();
             page.getByTestId("opened-city").fill("汕头");
             page.getByTestId("use-hidden").tap();
-            says(page, "opened", "在广东省汕头市开封");
+            says(page, "opened", "在汕头市开封");
         }
     }
 }

@@ -43,7 +43,7 @@ class ConsumerJourneyIT {
         walk.everyStateReadsWellInBothLanguagesOnAnyScreenByDayAndByNight();
         walk.thePageNeedsNoScript();
         walk.theBrowserIsToldOfThePictureBeforeItReadsThePage();
-        walk.theFirstScreenHasBrandVerdictAndProductAndNothingOfTheChain();
+        walk.thePageSaysNothingOfTheChainUntilItsProofIsOpened();
     }
 
     @Tag("deep-app")

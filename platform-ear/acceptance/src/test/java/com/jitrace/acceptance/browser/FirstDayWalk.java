@@ -71,7 +71,7 @@ record FirstDayWalk(PublicSite site, Browser browser) {
             Page reader = phone.newPage();
             reader.navigate(item);
             assertThat(reader.getByTestId("verdict")).hasAttribute("data-state", "SOLD");
-            reader.getByTestId("check-place").click();
+            reader.getByTestId("locate").click();
             reader.getByTestId("city").fill("上海");
             reader.getByTestId("city-go").click();
             assertThat(reader.getByTestId("chosen")).containsText("上海");

@@ -141,7 +141,6 @@ class MainlandIT {
                     site.newContext(site.browser(), new Browser.NewContextOptions().setUserAgent(PHONE))) {
                 Page page = phone.newPage();
                 page.navigate(bottles.next().link() + "?lang=zh-CN&region=CN-SH");
-                page.getByTestId("to-map").click();
                 assertThat(page.getByTestId("legend")).containsText("最后一次GPS记录：广东省揭阳市");
                 assertThat(page.getByTestId("map")).hasCount(0);
                 Screenshots.ofPage(page, "mainland-4-item");

@@ -10,6 +10,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.ViewportSize;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -29,6 +30,26 @@ import java.util.regex.Pattern;
 final class Onlookers implements AutoCloseable {
     private static final int NARROW = 320;
     private static final int WIDE = 1280;
+    private static final int PHONE_WIDTH = 390;
+    private static final int PHONE_HEIGHT = 660;
+    private static final int WORDS_MAX = 60;
+    private static final String BELOW_FIRST_SCREEN = """
+            [...document.querySelectorAll('.item img, .product, #headline, .answer > .below:last-child .button')]
+              .filter(part => part.getBoundingClientRect().bottom > innerHeight).map(part => part.outerHTML)""";
+    private static final String WORDS_OF_FIRST_SCREEN = """
+            () => {
+              const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), word = document.createRange();
+              let count = 0;
+              while (texts.nextNode()) {
+                if (!texts.currentNode.parentElement.checkVisibility()) continue;
+                for (const found of texts.currentNode.data.matchAll(/\\S*[\\p{L}\\p{N}]\\S*/gu)) {
+                  word.setStart(texts.currentNode, found.index);
+                  word.setEnd(texts.currentNode, found.index + found[0].length);
+                  if (word.getBoundingClientRect().bottom <= innerHeight) count++;
+                }
+              }
+              return count;
+            }""";
     private static final int PAGE_BYTES_MAX = 14 * 1024;
     private static final List<String> LANGUAGES = List.of("en", "zh-CN");
     private static final Pattern NEVER = Pattern.compile(
@@ -78,6 +99,7 @@ final class Onlookers implements AutoCloseable {
                 assertThat(eye.getValue().getByTestId("verdict").getAttribute("data-state"))
                         .as(page)
                         .isEqualTo(state);
+                judgeFirstScreen(state + "-" + language, eye.getValue());
                 judge(state + "-" + language + "-" + eye.getKey(), eye.getValue());
             }
         }
@@ -114,9 +136,27 @@ final class Onlookers implements AutoCloseable {
         }
     }
 
+    /** A phone's first screen has the product, the verdict and the main button, in few words. With {@code -Djitrace.screens=true} it is saved for the manual. */
+    private static void judgeFirstScreen(String name, Page page) {
+        ViewportSize own = page.viewportSize();
+        page.setViewportSize(PHONE_WIDTH, PHONE_HEIGHT);
+        assertThat(page.evaluate(BELOW_FIRST_SCREEN)).as(name).isEqualTo(List.of());
+        if (name.endsWith("-en")) {
+            assertThat(((Number) page.evaluate(WORDS_OF_FIRST_SCREEN)).intValue())
+                    .as("words on the first screen of " + name)
+                    .isBetween(10, WORDS_MAX);
+        }
+        Screenshots.ofWindow(page, "first-screen-" + name);
+        if (Boolean.getBoolean("jitrace.screens") && name.endsWith("-en")) {
+            String file = "docs/screens/" + name.replaceFirst("-en$", "") + ".png";
+            page.screenshot(new Page.ScreenshotOptions().setPath(Running.root().resolve(file)));
+        }
+        page.setViewportSize(own.width, own.height);
+    }
+
     private void judge(String name, Page page) {
         views++;
-        shoot(name, page);
+        Screenshots.ofPage(page, "reader-" + name);
         page.locator("main details:not(#check)").evaluateAll("all => all.forEach(one => one.open = true)");
         assertThat(Accessibility.violations(page))
                 .as("accessibility of " + name)
@@ -129,15 +169,6 @@ final class Onlookers implements AutoCloseable {
         assertThat(text).as(name).doesNotContainPattern(KEY);
         assertThat(page.content()).as(name).doesNotContainIgnoringCase("jsessionid");
         assertThat(page.context().cookies()).as(name).isEmpty();
-    }
-
-    /** With {@code -Djitrace.screens=true} it also saves the first screen of each state for the documentation. */
-    private static void shoot(String name, Page page) {
-        Screenshots.ofPage(page, "reader-" + name);
-        if (Boolean.getBoolean("jitrace.screens") && name.matches("[A-Z_]+-en-light-" + NARROW)) {
-            String file = "docs/screens/" + name.replaceFirst("-en-light-.*", "") + ".png";
-            page.screenshot(new Page.ScreenshotOptions().setPath(Running.root().resolve(file)));
-        }
     }
 
     /** Limits the size of HTML and stylesheets, each gzipped: a browser needs all of them before it shows anything. */

@@ -12,6 +12,7 @@ import com.microsoft.playwright.options.Geolocation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.BeforeAll;
@@ -83,18 +84,16 @@ class PositionComparisonIT {
             Screenshots.ofWindow(page, "position-1-first-screen");
 
             page.getByTestId("locate").tap();
-            says(page, "chosen", "您似乎在广东省深圳市，距汕头市约290公里。");
+            says(page, "chosen", "您在深圳市，距汕头市约290公里。");
             assertThat(page.getByTestId("chosen")).isInViewport();
-            says(page, "comparison", "最近一次记录在四川省泸州市。 已发往负责汕头市的经销商。");
-            assertThat(page.getByTestId("verdict")).hasClass("verdict blue");
+            says(page, "row-place", "发往汕头市。");
+            assertThat(page.getByTestId("verdict")).hasAttribute("data-colour", "blue");
             assertThat(page.locator("body")).not().containsText(bottles.dealer());
             int compared = weigh(page);
             Screenshots.ofWindow(page, "position-2-compared");
 
-            page.getByTestId("to-map").tap();
-            assertThat(page.getByTestId("map")).isInViewport();
+            page.getByTestId("map").scrollIntoViewIfNeeded();
             says(page, "legend", "最后一次GPS记录：广东省揭阳市");
-            int map = weigh(page);
             Screenshots.ofWindow(page, "position-4-map");
 
             page.getByTestId("check-open").tap();
@@ -102,10 +101,10 @@ class PositionComparisonIT {
             Assertions.assertThat(page.locator("#check-result[data-result]").getAttribute("data-result"))
                     .isEqualTo("ok");
 
-            page.getByTestId("report-now").tap();
+            page.getByTestId("report-shop").tap();
             assertThat(page.getByTestId("city")).hasValue("深圳市");
             System.out.println(
-                    "position: pages of " + List.of(first, compared, map) + " bytes gzipped, limit " + PAGE_BYTES_MAX);
+                    "position: pages of " + List.of(first, compared) + " bytes gzipped, limit " + PAGE_BYTES_MAX);
         }
         Assertions.assertThat(sent)
                 .anyMatch(request -> request.contains("/static/towns.txt?country=CN"))
@@ -129,18 +128,28 @@ class PositionComparisonIT {
     }
 
     @Test
-    void theDealersCityFitsAndFarAbroadARegionIsSent() {
+    void theDealersCityFitsAndCitiesAbroadAreTheRightOnes() {
         try (BrowserContext context = at(SHANTOU)) {
             Page page = open(context, bottles.next().link());
             page.getByTestId("locate").tap();
-            says(page, "chosen", "您似乎在广东省汕头市");
+            says(page, "chosen", "您在汕头市。");
             assertThat(page.getByTestId("verdict")).hasAttribute("data-state", "MATCH");
 
             context.setGeolocation(HAMBURG);
             page.navigate(bottles.next().link());
             page.getByTestId("locate").tap();
-            says(page, "chosen", "您似乎在德国");
+            says(page, "chosen", "您在汉堡");
             assertThat(page.getByTestId("verdict")).hasAttribute("data-state", "MISMATCH");
+
+            // each shares its cell of the regions' map with a neighbour
+            Map.of(new Geolocation(1.2903, 103.8520), "near=SG", new Geolocation(40.7580, -73.9855), "near=US-NY")
+                    .forEach((position, sent) -> {
+                        context.setGeolocation(position);
+                        page.navigate(page.url().replaceFirst("[?].*", ""));
+                        page.getByTestId("locate").tap();
+                        page.waitForURL(Pattern.compile("near="));
+                        Assertions.assertThat(page.url()).contains(sent);
+                    });
         }
     }
 
@@ -148,14 +157,14 @@ class PositionComparisonIT {
     void withoutAScriptTheVerdictIsThereAndTheButtonLeadsToTheList() {
         try (BrowserContext context = site.newContext(site.browser(), weChat().setJavaScriptEnabled(false))) {
             Page page = open(context, bottles.next().link());
-            says(page, "headline", "商品已正常出厂");
+            says(page, "headline", "签发");
             page.getByTestId("locate").tap();
             chooseShenzhen(page);
 
             page.getByTestId("choose-city").tap();
             page.getByTestId("city").fill("广东省汕头市潮南区");
             page.getByTestId("city-go").tap();
-            says(page, "chosen", "您选择了广东省汕头市潮南区");
+            says(page, "chosen", "您选择了潮南区");
             assertThat(page.getByTestId("verdict")).hasAttribute("data-state", "MATCH");
         }
     }
@@ -176,7 +185,7 @@ class PositionComparisonIT {
         assertThat(page.getByTestId("cities")).isInViewport();
         Screenshots.ofWindow(page, "position-3-cities");
         page.getByTestId("cities").getByText("深圳市").tap();
-        says(page, "chosen", "您选择了广东省深圳市，距汕头市约290公里。");
+        says(page, "chosen", "您选择了深圳市，距汕头市约290公里。");
     }
 
     @Test
@@ -196,7 +205,7 @@ class PositionComparisonIT {
             assertThat(page.getByTestId("provinces")).isVisible();
 
             page.evaluate("answerLate({coords: {latitude: 23.354, longitude: 116.682}})");
-            says(page, "chosen", "您似乎在广东省汕头市");
+            says(page, "chosen", "您在汕头市");
         }
     }
 
@@ -218,9 +227,9 @@ class PositionComparisonIT {
         }
         try (BrowserContext context = at(SHENZHEN)) {
             Page page = open(context, bottle.link());
-            assertThat(page.getByTestId("headline")).hasText(Pattern.compile("记录显示已售出：.*日，广东省汕头市。"));
+            assertThat(page.getByTestId("headline")).hasText(Pattern.compile("已于.*日在汕头市售出。"));
             page.getByTestId("locate").tap();
-            says(page, "comparison", "售出地为广东省汕头市。 您似乎在广东省深圳市，距汕头市约290公里。");
+            says(page, "row-place", "售出地为汕头市。 您在深圳市，距汕头市约290公里。");
             Screenshots.ofWindow(page, "position-6-sold");
             page.getByTestId("check-open").tap();
             Assertions.assertThat(page.locator("#check-result[data-result]").getAttribute("data-result"))

@@ -89,7 +89,7 @@ final class ProductWalk {
             Page page = consumer.page();
             assertThat(page.getByTestId("signs")).containsText("A mountain is embossed on the glass");
             assertThat(page.getByTestId("vendors")).containsText("Weinhaus an der Alster · Hamburg, Germany");
-            assertThat(page.getByTestId("picture").first()).hasJSProperty("naturalWidth", 640);
+            assertThat(page.getByTestId("product-picture")).hasJSProperty("naturalWidth", 640);
             assertThat(page.locator("a[href='" + pictureAddress(item, product) + "']"))
                     .isVisible();
         }

@@ -17,7 +17,9 @@ import java.util.function.Consumer;
 final class ProofTab implements AutoCloseable {
     private static final double SHOWN_WITHIN_MILLIS = 60_000;
     /** The page asks again after a pause when a proof does not fit; an altered answer does not get better by waiting. */
-    private static final String NO_PAUSE = "const later = setTimeout; window.setTimeout = work => later(work, 0);";
+    /** Skips the pause before the second try, and keeps the deadline. */
+    private static final String NO_PAUSE =
+            "const later = setTimeout; window.setTimeout = (work, millis) => later(work, millis < 5000 ? 0 : millis);";
 
     private final Page page;
     private final List<String> blocked = new ArrayList<>();

@@ -146,8 +146,8 @@ record ProofWalk(FreshBrand site, ProofTab tab) {
 
     void changedWordsOfThePageAreNoticedAndTheProvedOnesWritten() {
         Map.of(
-                        "(id=\"headline\"[^>]*>)[^<]*", "$1In stock. Never sold.",
-                        "ask the seller why", "you can buy it",
+                        "<span>Sold on [^<]*", "<span>In stock. Never sold.",
+                        "do not buy it", "you can buy it",
                         "(class=\"brand\"[^>]*>)[^<]*", "$1Another brand",
                         ", 20\\d\\d", ", 2011")
                 .forEach((words, other) -> {

@@ -129,11 +129,7 @@ final class ReportPdfWalk {
                         reader, site.url() + kept.get("evidence").getAsString().replace("#", "?lang=en#"))
                 .body();
         assertThat(text(pdf))
-                .contains(
-                        kept.get("reference").getAsString(),
-                        "Recorded as sold on",
-                        "Kiosk",
-                        "node jitrace-verifier.mjs");
+                .contains(kept.get("reference").getAsString(), "Sold on", "Kiosk", "node jitrace-verifier.mjs");
     }
 
     private HttpResponse<String> tell(String address, String json) throws IOException {

@@ -55,7 +55,7 @@ record VerdictPageWalk(FreshBrand site) {
             onlookers.look("compare-differs", open + "?compare=differs");
             onlookers.look("compare-same", open + "?compare=same");
             onlookers.look("place-cities", open + "?province=CN-GD");
-            onlookers.look("map", site.item("SOLD") + "?map=1&near=DE-BE");
+            onlookers.look("map", site.item("SOLD") + "?near=DE-BE");
             System.out.println("consumer page: " + onlookers.summary());
         }
     }
@@ -81,7 +81,7 @@ record VerdictPageWalk(FreshBrand site) {
 
     void thePageNeedsNoScript() throws IOException {
         try (Visitor visitor = new Visitor(site, site.browser())) {
-            visitor.sees(site.item("MATCH"), "MATCH", "4 of 4 checks fit. Compare the item", "4项核对均相符");
+            visitor.sees(site.item("MATCH"), "MATCH", "Status and place both fit.", "状态与地点均相符");
         }
     }
 
@@ -127,7 +127,7 @@ record VerdictPageWalk(FreshBrand site) {
                             "provinces")
                     .forEach((city, part) -> {
                         page.navigate(site.item("OPEN"));
-                        page.getByTestId("choose-city").click();
+                        page.getByTestId("locate").click();
                         page.getByTestId("city").fill(city);
                         page.getByTestId("city-go").click();
                         page.waitForURL(Pattern.compile("#top$|city=.*#place$|country=DE.*#place$"));
@@ -177,18 +177,15 @@ record VerdictPageWalk(FreshBrand site) {
         }
     }
 
-    void theFirstScreenHasBrandVerdictAndProductAndNothingOfTheChain() {
+    void thePageSaysNothingOfTheChainUntilItsProofIsOpened() {
         try (BrowserContext context = site.newContext(
                 site.browser(),
-                new Browser.NewContextOptions().setViewportSize(390, 844).setLocale("de"))) {
+                new Browser.NewContextOptions().setViewportSize(390, 660).setLocale("de"))) {
             Page page = context.newPage();
             page.navigate(site.item("OPEN"));
-            for (String part : List.of("brand", "headline", "product-name", "picture")) {
-                PlaywrightAssertions.assertThat(page.getByTestId(part).first()).isInViewport();
-            }
             Screenshots.ofWindow(page, "first-screen");
             assertThat(page.locator("body").innerText())
-                    .contains("zum Verkauf freigegeben")
+                    .contains("Noch nicht verkauft")
                     .doesNotContain("Kette", "Block", "Validator", "JSON", "Hash");
             page.getByTestId("check-open").click();
             assertThat(page.locator("#check-result[data-result]").getAttribute("data-result"))

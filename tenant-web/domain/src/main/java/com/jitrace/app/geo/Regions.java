@@ -292,6 +292,19 @@ public final class Regions {
         return within(division.map(town -> shortName(town, language)).orElse(city), place, language);
     }
 
+    /** The city alone, or the region if the city is "". */
+    public static String cityOrRegion(String city, String code, Language language) {
+        if (code.isEmpty()) {
+            return city;
+        } else if (isCalled(code, city)) {
+            return shortName(code, language);
+        }
+        return AdministrativeDivisions.of(code, city)
+                .filter(any -> code.startsWith("CN") || language.equals(Language.CHINESE))
+                .map(division -> shortName(division, language))
+                .orElse(city);
+    }
+
     private static String within(String part, String whole, Language language) {
         return Texts.in(language).say("place.within").replace("{1}", whole).replace("{0}", part);
     }

@@ -28,7 +28,6 @@ final class ExportedItemPageWarning {
         return Optional.of(warning.build());
     }
 
-    /** The site is read long after a sale, so it greets no buyer. */
     private static JsonObjectBuilder words(VerdictWording wording) {
         Verdict verdict = wording.verdict();
         // a pack's finding may quote the code, which the site's host must not learn
@@ -36,16 +35,13 @@ final class ExportedItemPageWarning {
                 .map(note -> note.replace(verdict.code(), "…"))
                 .toList();
         return JsonFactory.object()
-                .add("headline", wording.isJustSold() ? wording.recorded() : wording.headline())
+                .add("headline", wording.headline())
                 .add("advice", advice(wording))
                 .add("notes", JsonFactory.array(notes));
     }
 
     /** The site never changes, so it must not advise to try again later. */
     private static String advice(VerdictWording wording) {
-        if (wording.isStale()) {
-            return wording.text().say("site-copy.stale");
-        }
-        return wording.isJustSold() ? "" : wording.advice();
+        return wording.isStale() ? wording.text().say("site-copy.stale") : wording.advice();
     }
 }

@@ -81,7 +81,7 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
                 .contains(buyer.secret().publicKey().base64());
         assertThat(scanVerdictService.look(label).verdict().state()).isEqualTo(VerdictState.SOLD);
         assertThat(HiddenCodes.of(TestCodes.of(younger.ref()).item(0))).isEqualTo(hidden);
-        assertThat(scanned(known.code(3)).headline()).endsWith("One check is still open.");
+        assertThat(scanned(known.code(3)).headline()).isEqualTo("Some records may be missing.");
         assertThat(notesOn(known.code(3))).singleElement().asString().contains("theft, copies or expiry");
         asAdmin(restoreReviewService::close);
         assertThat(scanned(known.code(3)).colour()).isEqualTo("green");

@@ -121,7 +121,7 @@ class LanguagesTest {
                             fault.endsWith("verdict.RECALLED.text must have the placeholders [{0}, {1}, {2}]"));
             Texts dutch = Texts.forConsumer(Optional.empty(), Optional.of("nl-BE"));
             assertThat(dutch.say("page.picture", "Thee", 1)).isEqualTo("foto’s ’Thee’, 1");
-            assertThat(dutch.say("page.journey")).isEqualTo("Journey");
+            assertThat(dutch.say("page.journey")).isEqualTo("Its journey");
             Texts german = Texts.in(new Language("de"));
             assertThat(List.of(german.say("page.journey"), german.say("page.language"), german.say("page.code", "X")))
                     .containsExactly("Reise", "Sprache", "Code X");

@@ -132,9 +132,9 @@ class TextsTest {
                 .as("nobody told a region")
                 .isEqualTo("The code was checked 60 times.");
         assertThat(Texts.in(Language.CHINESE).say("why.history.repeated", 60L, 0L))
-                .isEqualTo("此码已被核验60次。");
+                .isEqualTo("此码已被查询60次。");
         assertThat(Texts.in(Language.CHINESE).say("why.history.repeated", 6L, 2L))
-                .isEqualTo("此码已在2个地区被核验6次。");
+                .isEqualTo("此码已在2个地区被查询6次。");
     }
 
     private static TreeSet<String> keys(String language) throws IOException {

@@ -60,10 +60,10 @@ public class HiddenCodeService {
     }
 
     /** A link was only fetched, so nothing is opened. A stranger who reads the warning presses no button, so the scan itself is counted. */
-    public void noteScan(OwnableItem found, String hiddenCode, CheckVisitorData visit) {
+    public void noteScan(OwnableItem found, String hiddenCode, CheckLocation location, CheckVisitorData visit) {
         OwnableItem item = found.seenIn(visit.browserSecret());
-        if (item.verdict().isOpenedByOthers() && isRight(item, hiddenCode)) {
-            unsealing.countIfUsedAgain(item, visit);
+        if (item.verdict().isOpenedByOthersThanAt(location.area()) && isRight(item, hiddenCode)) {
+            unsealing.countIfUsedAgain(item, location, visit);
         }
     }
 

@@ -61,9 +61,11 @@ class UnsealingService {
 
     /** Only the first use of the hidden code is recorded. It also counts as a check at its place, by which diverted goods are found. */
     void record(OwnableItem item, CheckLocation location, CheckVisitorData visit) {
-        countIfUsedAgain(item, visit);
+        countIfUsedAgain(item, location, visit);
         Verdict.Standing standing = item.verdict().standing();
-        if (standing.seal().isIntact() && WITH_BUYERS.contains(standing.status())) {
+        if (standing.seal().isIntact()
+                && WITH_BUYERS.contains(standing.status())
+                && !item.verdict().isLostOrStolen()) {
             ItemExpectedLocation way = item.checked().way();
             String area = AdministrativeDivisions.city(location.area());
             String day = TimeZones.day(item.now(), location.isEmpty() ? way.lastRegion() : location.region())
@@ -97,8 +99,8 @@ class UnsealingService {
         return added;
     }
 
-    void countIfUsedAgain(OwnableItem item, CheckVisitorData visit) {
-        if (item.verdict().isOpenedByOthers()) {
+    void countIfUsedAgain(OwnableItem item, CheckLocation location, CheckVisitorData visit) {
+        if (item.verdict().isOpenedByOthersThanAt(location.area())) {
             checkCountWorker.countUsedAgain(item.checked(), visit);
         }
     }

@@ -50,7 +50,7 @@ public class BrandContentReader {
                 .orElse(BrandContent.NONE);
     }
 
-    /** For the map only, because it is not cached. A transport ends at its dealer, so it is hidden with the territory. */
+    /** A transport ends at its dealer, so it is hidden with the territory. */
     public Optional<EndedTransportQueries.LastPosition> lastPosition(Verdict verdict) {
         return verdict.item()
                 .filter(item -> !verdict.comparison().territoryHidden())

@@ -29,7 +29,7 @@ public record CheckVisitorData(
     /** Words in the user agents of crawlers, and of messengers that create link previews. */
     private static final Pattern MACHINE = Pattern.compile(
             "(?<!cu)bot\\b|(?<!cu)bot/|crawl|spider|slurp|preview|prerender|headless|lighthouse|facebookexternalhit|whatsapp/|skypeuri"
-                    + "|embedly|vkshare|bitlybot|monitor|pingdom|mediapartners|google-|apis-google");
+                    + "|embedly|vkshare|bitlybot|monitor|pingdom|mediapartners|google-|apis-google|tencent security");
 
     public CheckVisitorData(String address, String userAgent, boolean person) {
         this(address, userAgent, person, "", "", "");

@@ -1,5 +1,7 @@
 package com.jitrace.app.consumer.unsealing;
 
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.chain.merkle.Hash;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -17,6 +19,9 @@ public record ItemUnsealing(long openedAt, String openedOn, String area, String 
     /** For so long, anybody who checks the item is taken to sit at the same table. */
     static final Duration RECENT = Duration.ofHours(12);
 
+    /** Places are the centres of cities or regions, and an opened bottle may be taken home. */
+    private static final int SAME_TABLE_KILOMETRES_MAX = 300;
+
     /** It differs for each item, so that the rows do not tell which items one person opened. */
     public static String hashOf(String browserSecret, String code) {
         return browserSecret.isEmpty()
@@ -27,6 +32,14 @@ public record ItemUnsealing(long openedAt, String openedOn, String area, String 
 
     public boolean isRecent(long now) {
         return now - openedAt < RECENT.toMillis();
+    }
+
+    /** Whether a consumer in this area cannot be at the same table. An unknown or a wide area is never far. */
+    public boolean isFarFrom(String other) {
+        return !area.isEmpty()
+                && !other.isEmpty()
+                && !AreaHierarchy.overlap(area, other)
+                && AdministrativeDivisions.kilometres(area, other).orElse(0) > SAME_TABLE_KILOMETRES_MAX;
     }
 
     public boolean wasIn(String browserSecret, String code) {

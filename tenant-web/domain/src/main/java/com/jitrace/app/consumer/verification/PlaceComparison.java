@@ -81,15 +81,19 @@ public record PlaceComparison(
                         .orElse(last);
     }
 
-    /** To the destination if the consumer is outside it, else to the last place. Empty within the same city, and for a place too wide to measure from. */
+    /** To the destination, else to the last place. Empty inside the destination, within the same city, and for a place too wide to measure from. */
     public Optional<Distance> distance() {
         if (!consumer.located() && !AdministrativeDivisions.isCity(AdministrativeDivisions.city(consumer.area()))) {
             return Optional.empty();
         }
+        List<String> destination = destination();
+        if (AreaHierarchy.overlap(destination, consumer.area())) {
+            return Optional.empty();
+        }
         String last = AdministrativeDivisions.city(lastPlace);
-        return destination().stream()
+        return destination.stream()
                 .findFirst()
-                .filter(area -> !AreaHierarchy.overlap(area, consumer.area()) && !isCountry(area))
+                .filter(area -> !isCountry(area))
                 .or(() -> Optional.of(last).filter(area -> !area.isEmpty() && !isCountry(area)))
                 .filter(area -> !AreaHierarchy.overlap(area, consumer.area()))
                 .flatMap(this::distanceTo);

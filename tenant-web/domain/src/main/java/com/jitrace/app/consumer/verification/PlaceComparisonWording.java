@@ -45,6 +45,20 @@ public final class PlaceComparisonWording {
         return sentences;
     }
 
+    /** One sentence on the item's place. The destination goes first if the goods have not been recorded there, or once the consumer is compared with it. */
+    public String ofItemInBrief() {
+        List<String> destination = comparison.destination();
+        boolean arrived = comparison.consumer().isEmpty() && AreaHierarchy.overlap(destination, comparison.lastPlace());
+        if (comparison.shipped() && (comparison.lastPlace().isEmpty() || !(destination.isEmpty() || arrived))) {
+            return shipment();
+        }
+        return comparison.lastPlace().isEmpty()
+                ? text.say("why.place.nothing-recorded")
+                : text.say(
+                        verdict.sale().isPresent() ? "place.sold" : "place.last",
+                        shortName(AdministrativeDivisions.city(comparison.lastPlace())));
+    }
+
     /** Where it was shipped for, with the nearest areas of the destination. */
     public String shipment() {
         List<String> destination = comparison.destination();
@@ -60,12 +74,16 @@ public final class PlaceComparisonWording {
                 ListFormatter.getInstance(text.language().locale()).format(names));
     }
 
-    /** Where the consumer is, with the distance. */
+    /** Where the consumer is. A place that fits has no distance, which would only alarm. */
     public String ofConsumer() {
         String key = comparison.consumer().located() ? "place.located" : "place.chosen";
-        String here = name(verdict.place());
+        String here = shortName(verdict.place());
+        boolean fits = verdict.reasons().stream()
+                .anyMatch(reason ->
+                        reason.question() == Verdict.Question.PLACE && reason.answer() == Verdict.Answer.FITS);
         return comparison
                 .distance()
+                .filter(far -> !fits)
                 .map(far -> text.say(key + ".away", here, far.kilometres(), shortName(far.area())))
                 .orElseGet(() -> text.say(key, here));
     }

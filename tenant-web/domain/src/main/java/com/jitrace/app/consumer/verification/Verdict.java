@@ -15,10 +15,7 @@ import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.merkle.Hash;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -221,16 +218,6 @@ public record Verdict(
      * @param region ISO 3166-2
      */
     public record Sale(String day, String city, String region) {
-        /** Within this time after a sale, the person who checks the code is assumed to be the buyer. */
-        static final int FRESH_DAYS = 30;
-
-        /** Whether the item may just have been bought. One day before the recorded date counts too, because today is that of UTC. */
-        boolean isFresh(long checkedAt) {
-            LocalDate today = LocalDate.ofInstant(Instant.ofEpochMilli(checkedAt), ZoneOffset.UTC);
-            long days = ChronoUnit.DAYS.between(LocalDate.parse(day), today);
-            return -1 <= days && days <= FRESH_DAYS;
-        }
-
         public String country() {
             return region.substring(0, 2);
         }
@@ -393,10 +380,27 @@ public record Verdict(
                 : this;
     }
 
-    /** Whether somebody else opened the item, and not just now. */
+    /** Whether another browser opened the item. */
+    public boolean isOpenedInAnotherBrowser() {
+        return unsealing().isPresent() && !isSaid(VerdictRules.OPENED_HERE);
+    }
+
+    /** Whether somebody else opened the item, and not just now at the consumer's table. */
     public boolean isOpenedByOthers() {
-        return unsealing().filter(first -> !first.isRecent(record.checkedAt())).isPresent()
-                && !isSaid(VerdictRules.OPENED_HERE);
+        return isOpenedByOthersThanAt(place());
+    }
+
+    /** @param area where the consumer is, or "" */
+    public boolean isOpenedByOthersThanAt(String area) {
+        return isOpenedInAnotherBrowser()
+                && unsealing()
+                        .filter(first -> !first.isRecent(record.checkedAt()) || first.isFarFrom(area))
+                        .isPresent();
+    }
+
+    /** Whether the brand or the owner has reported the item as lost or stolen. */
+    public boolean isLostOrStolen() {
+        return state == VerdictState.STOLEN || isSaid(VerdictRules.LOST);
     }
 
     /** Whether the item counts as sold only because a buyer registered it. */
@@ -437,11 +441,6 @@ public record Verdict(
     public boolean isDisputed() {
         return owner().filter(owner -> owner.registration().disputedAt().isPresent())
                 .isPresent();
-    }
-
-    /** The number of questions whose answer fits. */
-    public long fitting() {
-        return reasons.stream().filter(r -> r.answer() == Answer.FITS).count();
     }
 
     /**

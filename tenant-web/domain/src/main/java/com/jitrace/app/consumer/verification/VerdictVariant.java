@@ -18,7 +18,8 @@ record VerdictVariant(String key, String colour) {
 
     static final VerdictVariant STALE = new VerdictVariant("OPEN.stale", "blue");
     static final VerdictVariant NO_PLACES = new VerdictVariant("OPEN.noplace", "blue");
-    static final VerdictVariant JUST_SOLD = new VerdictVariant("SOLD.fresh", "blue");
+    static final VerdictVariant SOLD = new VerdictVariant("SOLD", "blue");
+    static final VerdictVariant REPEATED = new VerdictVariant("REPEATED", "amber");
     static final VerdictVariant OFTEN_SINCE_SALE = new VerdictVariant("SOLD.often", "amber");
     static final VerdictVariant OTHER_REGION = new VerdictVariant("MISMATCH.other-region", "blue");
     static final VerdictVariant OTHER_MARKET = new VerdictVariant("MISMATCH", "blue");
@@ -50,7 +51,7 @@ record VerdictVariant(String key, String colour) {
                         state,
                         verdict.isSaid(VerdictWording.WARNED) ? verdict.argumentOf(VerdictWording.WARNED) : "grey");
             case MATCH, YOURS -> new VerdictVariant(state, "green");
-            case REPEATED -> ofChecks(verdict).orElseGet(() -> repeated(verdict));
+            case REPEATED -> ofChecks(verdict).orElse(REPEATED);
             case OPENED -> opened(verdict);
             case MISMATCH -> mismatch(verdict);
             case SOLD ->
@@ -82,14 +83,14 @@ record VerdictVariant(String key, String colour) {
         if (verdict.isSaid(VerdictRules.COPIED)) {
             return Optional.of(new VerdictVariant("REPEATED.copied", "red"));
         } else if (verdict.isSaid(VerdictRules.WIDESPREAD)) {
-            return Optional.of(new VerdictVariant("REPEATED.widespread" + places(verdict), "red"));
+            return Optional.of(new VerdictVariant("REPEATED.widespread", "red"));
         } else if (NfcTagVerdictRules.warning(verdict).isPresent()) {
             return NfcTagVerdictRules.warning(verdict);
         } else if (verdict.isSaid(VerdictRules.SECOND_CLAIMS)) {
             return Optional.of(new VerdictVariant("REPEATED.claims", "amber"));
         } else if (verdict.isSaid(VerdictRules.REPEATED) || verdict.isSaid(VerdictRules.AFTER_SALE)) {
             boolean sinceSale = verdict.standing().checksSinceSale() >= Verdict.Standing.MANY_CHECKS;
-            return Optional.of(sinceSale ? OFTEN_SINCE_SALE : repeated(verdict));
+            return Optional.of(sinceSale ? OFTEN_SINCE_SALE : REPEATED);
         } else if (verdict.isSaid(VerdictRules.TESTER)) {
             return Optional.of(TESTER);
         }
@@ -103,14 +104,6 @@ record VerdictVariant(String key, String colour) {
         }
         return Optional.of(new VerdictVariant("REPEATED.under-review", "blue"))
                 .filter(any -> verdict.isSaid(VerdictRules.UNDER_REVIEW));
-    }
-
-    private static VerdictVariant repeated(Verdict verdict) {
-        return new VerdictVariant("REPEATED" + places(verdict), "amber");
-    }
-
-    private static String places(Verdict verdict) {
-        return verdict.standing().regions() < 2 ? ".oneplace" : "";
     }
 
     /** The status comes before all but a red history, and the history before the place. */
@@ -131,32 +124,23 @@ record VerdictVariant(String key, String colour) {
         return checks.orElse(verdict.isSaid(VerdictRules.OTHER_REGION) ? OTHER_REGION : OTHER_MARKET);
     }
 
-    /** Soon after a sale, the buyer is the most likely person to scan the code. */
     private static VerdictVariant sold(Verdict verdict) {
         if (verdict.isSaid(VerdictRules.OPENED) && ofSale(verdict).colour().equals("blue")) {
             return opened(verdict);
         }
-        boolean justSold = !verdict.isSupplied()
-                && verdict.owner().isEmpty()
-                && !verdict.label().isExpired()
-                && !verdict.isSaid(VerdictRules.HELD)
-                && verdict.inside().stream().allMatch(part -> part.condition() == PublicPartView.Condition.IN_ORDER)
-                && verdict.sale()
-                        .filter(sale -> sale.isFresh(verdict.record().checkedAt()))
-                        .isPresent();
         return ofChecks(verdict)
                 .or(() ->
                         unusual(verdict).filter(any -> ofSale(verdict).colour().equals("blue")))
-                .orElseGet(() -> justSold ? JUST_SOLD : ofSale(verdict));
+                .orElseGet(() -> ofSale(verdict));
     }
 
     /** What the record says of a sold item, whatever its checks. A buyer may scan it months later, so only an owner or an expiry warns. */
     static VerdictVariant ofSale(Verdict verdict) {
-        // the place is one text, with its city if it has one
-        String key = verdict.sale().isPresent() ? "SOLD.nocity" : "SOLD.owned";
+        boolean owned = verdict.owner().isPresent();
+        String key = owned || verdict.sale().isEmpty() ? "SOLD.owned" : SOLD.key();
         return new VerdictVariant(
                 verdict.isSupplied() ? SUPPLIED.key() : key,
-                verdict.owner().isPresent() || verdict.label().isExpired() ? "amber" : "blue");
+                owned || verdict.label().isExpired() ? "amber" : "blue");
     }
 
     /** Whether each held part inside is held only on its supplier's notice. */

@@ -1,17 +1,14 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.consumer.pagefact.PublishedItemFact;
 import com.jitrace.app.consumer.unsealing.UnsealingObservation;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.geo.TimeZones;
-import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.supply.assembly.PublicPartView;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.text.Texts;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,8 +23,6 @@ public final class VerdictWording {
 
     /** The detail of a reason without the database: the code's last check warned. Its argument is that warning's colour. */
     public static final String WARNED = "status.warned";
-
-    private static final int COMPARISON_PLACE = 4;
 
     private final Verdict verdict;
     private final Texts text;
@@ -57,9 +52,9 @@ public final class VerdictWording {
         return verdict.packs().adviseAgainst() && !colour.equals("red") ? "amber" : colour;
     }
 
-    /** A few words above the headline: those of the variant, or else the name of the state. */
+    /** The verdict in a few words: those of the variant, or else the name of the state. */
     public String label() {
-        String own = "verdict." + variant.key().replace(".oneplace", "") + ".label";
+        String own = "verdict." + variant.key() + ".label";
         return text.say(text.has(own) ? own : "verdict." + verdict.state() + ".label");
     }
 
@@ -71,7 +66,7 @@ public final class VerdictWording {
                 && List.of(
                                 VerdictVariant.ON_RECORD,
                                 VerdictVariant.NO_PLACES,
-                                VerdictVariant.JUST_SOLD,
+                                VerdictVariant.SOLD,
                                 VerdictVariant.JUST_OPENED,
                                 VerdictVariant.BUILT_IN,
                                 VerdictVariant.SUPPLIED)
@@ -123,11 +118,6 @@ public final class VerdictWording {
             return Assessment.WARNING;
         }
         return isGoodNews() && !verdict.mayLackWarning() ? Assessment.CLEAR : Assessment.DOUBT;
-    }
-
-    /** Whether it speaks to a buyer of the last days. */
-    public boolean isJustSold() {
-        return variant.equals(VerdictVariant.JUST_SOLD);
     }
 
     /** Whether the headline and the advice say that the record is not current. */
@@ -197,58 +187,61 @@ public final class VerdictWording {
                         : text.say(
                                 first.area().isEmpty() ? "verdict.OPENED.no-place.head" : "verdict.OPENED.head",
                                 day(LocalDate.parse(first.openedOn())),
-                                place(first.area())));
+                                Regions.shortName(first.area(), text.language())));
     }
 
     /** What the record says of the code. For a sold item that is its sale, also where the headline speaks of something else. */
     public String recorded() {
-        return verdict.state() == VerdictState.SOLD && !verdict.isSaid(VerdictRules.CUSTOMER_RECALLED)
-                ? text.say("verdict." + VerdictVariant.ofSale(verdict).key() + ".head", sale())
-                : headline();
-    }
-
-    /** The second part: what this means, and what to do. */
-    public String advice() {
-        if (verdict.recall().filter(Verdict.Recall::lacksWords).isPresent()) {
-            return text.say("verdict.RECALLED.general.text", verdict.brand());
-        } else if (verdict.state() != VerdictState.SOLD || variant.isAboutSeal()) {
-            return text.say("verdict." + variant.key().replace(".oneplace", "") + ".text", values());
-        } else if (NfcTagVerdictRules.warning(verdict).equals(Optional.of(variant))) {
-            return recorded() + " " + text.say("verdict." + variant.key() + ".text", values());
-        } else if (variant.colour().equals("blue")
-                && !List.of(VerdictVariant.JUST_SOLD, VerdictVariant.SUPPLIED).contains(variant)) {
-            return text.say(
-                    variant.equals(VerdictVariant.TESTER)
-                            ? "verdict.SOLD.public.text"
-                            : variant.isAboutChecks() ? "verdict.SOLD.unusual.text" : "verdict.SOLD.earlier.text",
-                    recorded());
-        } else if (variant.isAboutChecks()) {
-            return text.say(
-                    variant.equals(VerdictVariant.SHOWN_IN_PUBLIC)
-                            ? "verdict.SOLD.public.text"
-                            : "verdict.SOLD.doubted.text",
-                    recorded());
+        if (verdict.state() != VerdictState.SOLD || verdict.isSaid(VerdictRules.CUSTOMER_RECALLED)) {
+            return headline();
         }
-        return text.say("verdict." + variant.key() + ".text", recorded());
+        VerdictVariant sale = verdict.sale().isPresent() && !verdict.isSupplied()
+                ? VerdictVariant.SOLD
+                : VerdictVariant.ofSale(verdict);
+        return text.say("verdict." + sale.key() + ".head", sale());
     }
 
-    /** Further facts of a sale: who stated it, and how often the code was checked since, unless the headline says that. */
+    /** What to do. */
+    public String advice() {
+        return verdict.recall().filter(Verdict.Recall::lacksWords).isPresent()
+                ? text.say("verdict.RECALLED.general.text", verdict.brand())
+                : text.say("verdict." + variant.key() + ".text", values());
+    }
+
+    /** The item's status in a few words. Where the headline has the sale or the opening, only the origin is left to say. */
+    public String status() {
+        List<Verdict.Reason> reasons = verdict.reasons().stream()
+                .filter(reason -> reason.question() == Verdict.Question.STATUS)
+                .toList();
+        if (reasons.stream().allMatch(reason -> reason.answer() == Verdict.Answer.FITS)) {
+            return text.say(verdict.standing().seal().isIntact() ? "page.row.sealed" : "page.row.unsold");
+        }
+        return variant.isAboutChecks() || isGoodNews()
+                ? text.say("page.row.issued")
+                : text.say("page.row.label", label());
+    }
+
+    /** Further facts of a sale: its day and place unless the headline has them, who stated it, and how often the code was checked since. */
     public List<String> aboutTheSale() {
         List<String> facts = new ArrayList<>();
-        if (verdict.state() == VerdictState.SOLD && variant.isAboutSeal()) {
+        if (!recorded().equals(headline())) {
             facts.add(recorded());
         }
         backing().ifPresent(facts::add);
-        if (facts.isEmpty() && verdict.state() == VerdictState.SOLD && verdict.isSoldByBuyersWord()) {
+        if (backing().isEmpty() && verdict.state() == VerdictState.SOLD && verdict.isSoldByBuyersWord()) {
             facts.add(text.say("sale.unrecorded"));
         }
-        if (verdict.state() == VerdictState.SOLD
-                && !verdict.isSaid(VerdictRules.SUPPLIED)
-                && verdict.standing().checks() > 0
-                && !variant.equals(VerdictVariant.OFTEN_SINCE_SALE)) {
+        if (countsSinceSale() && !variant.equals(VerdictVariant.OFTEN_SINCE_SALE)) {
             facts.add(text.say("sale.checks", verdict.standing().checksSinceSale()));
         }
         return facts;
+    }
+
+    /** Whether the checks since the sale stand in place of all earlier ones. */
+    public boolean countsSinceSale() {
+        return verdict.state() == VerdictState.SOLD
+                && !verdict.isSaid(VerdictRules.SUPPLIED)
+                && verdict.standing().checks() > 0;
     }
 
     /** Whether and when the code was checked before; empty for a code without an item. */
@@ -265,19 +258,7 @@ public final class VerdictWording {
                         : text.say("checks.since-day", standing.checks(), day(LocalDate.parse(first))));
     }
 
-    /** Each text of a verdict can use {4}: the sentence that says what to compare, by what the page shows. */
     private Object[] values() {
-        Optional<ProductData> product = verdict.productAsReleased();
-        boolean photo = product.filter(sheet -> !sheet.pictures().isEmpty()).isPresent()
-                || verdict.packs().facts().stream().anyMatch(PublishedItemFact::isPictureOfItem);
-        boolean signs =
-                product.filter(sheet -> !sheet.words(text).signs().isEmpty()).isPresent();
-        Object[] values = Arrays.copyOf(ownValues(), COMPARISON_PLACE + 1);
-        values[COMPARISON_PLACE] = text.say("compare.with" + (photo ? ".photo" : "") + (signs ? ".signs" : ""));
-        return values;
-    }
-
-    private Object[] ownValues() {
         if (variant.isAboutChecks()) {
             return repeated(verdict.standing());
         }
@@ -290,17 +271,21 @@ public final class VerdictWording {
                 verdict.recall().map(recall -> recall(recall.in(text))).orElseGet(() -> new Object[] {"", "", ""});
             case MISMATCH ->
                 new Object[] {
-                    verdict.argumentOf(VerdictRules.CONSUMED), verdict.brand(), place(verdict.place()), expiry()
+                    verdict.argumentOf(VerdictRules.CONSUMED),
+                    verdict.brand(),
+                    Regions.shortName(verdict.place(), text.language()),
+                    expiry()
                 };
-            case OPEN -> new Object[] {verdict.brand(), verdict.record().ageMinutes()};
-            default -> new Object[] {verdict.brand(), verdict.fitting()};
+            default -> new Object[] {verdict.brand()};
         };
     }
 
     private Object[] sale() {
         return verdict.sale()
                 .map(sale -> new Object[] {
-                    day(LocalDate.parse(sale.day())), "", Regions.withCity(sale.city(), sale.region(), text.language())
+                    day(LocalDate.parse(sale.day())),
+                    "",
+                    Regions.cityOrRegion(sale.city(), sale.region(), text.language())
                 })
                 .orElseGet(() -> new Object[] {"", "", ""});
     }

@@ -19,7 +19,7 @@ public record BrandAppearance(BrandColour colour, BrandColour accent, String log
                 BrandColour.PLAIN,
                 BrandColour.PLAIN,
                 logo,
-                List.of(ItemPageBlock.PICTURES, ItemPageBlock.SIGNS, ItemPageBlock.STORY, ItemPageBlock.SHOPS));
+                List.of(ItemPageBlock.PICTURES, ItemPageBlock.SIGNS, ItemPageBlock.STORY));
     }
 
     /** With what a form says; a malformed colour stays as it is. */

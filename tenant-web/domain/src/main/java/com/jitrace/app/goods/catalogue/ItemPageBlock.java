@@ -10,7 +10,6 @@ public enum ItemPageBlock {
     STORY,
     VIDEO,
     SIGNS,
-    SHOPS,
     LINKS;
 
     /** Each block once: first those that are named, with commas between them, and then the rest. */

@@ -2,6 +2,7 @@ package com.jitrace.app.goods.transport;
 
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.NearestTownFinder;
+import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -12,10 +13,14 @@ import org.hibernate.Session;
 /** What anybody may learn of a transport: the city of its last position, and only after its end, so that nobody can follow a lorry. */
 @Dependent
 public class EndedTransportQueries {
+    private static final QueryCache.Query<Boolean> ANY_POSITION = new QueryCache.Query<>("waypoint");
+
     private final Session session;
+    private final QueryCache cache;
 
     @Inject
-    EndedTransportQueries(Session session) {
+    EndedTransportQueries(Session session, QueryCache cache) {
+        this.cache = cache;
         this.session = session;
     }
 
@@ -30,7 +35,11 @@ public class EndedTransportQueries {
      * @param shipments the log indices of the entries that shipped the item
      */
     public Optional<LastPosition> lastPosition(String ref, int index, List<Long> shipments, long now) {
-        if (shipments.isEmpty()) {
+        if (shipments.isEmpty()
+                || !cache.get(
+                        ANY_POSITION,
+                        List.of(),
+                        () -> Sql.of("SELECT EXISTS (SELECT 1 FROM waypoint)").number(session) == 1)) {
             return Optional.empty();
         }
         return Sql.of("""

@@ -95,9 +95,7 @@ class SuspiciousOwnerClaimEventTest {
                     .matches("The buyer named a place about 9,\\d{3} km from there.");
         });
         assertThat(new VerdictWording(byPost.item().verdict(), Texts.in(Language.ENGLISH)).aboutTheSale())
-                .first()
-                .asString()
-                .startsWith("No shop recorded this sale");
+                .anyMatch(fact -> fact.startsWith("No shop recorded this sale"));
     }
 
     private static List<Alert> alerts(TestOwner buyer) {

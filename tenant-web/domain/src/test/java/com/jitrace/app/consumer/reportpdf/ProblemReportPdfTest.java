@@ -76,8 +76,8 @@ class ProblemReportPdfTest {
                 .contains("Checked at 2026-11-25 04:30 UTC")
                 .contains("Check reference " + verdict(VerdictState.SOLD).reference())
                 .contains("Operator JiTrace")
-                .contains("Recorded as sold on November 25, 2026 in Hamburg, Germany.")
-                .contains("If it is still on offer as new, ask the seller why.")
+                .contains("Sold on November 25, 2026 in Hamburg.")
+                .contains("If someone offers it to you as new, do not buy it.")
                 .contains("Checked once since its sale.")
                 .contains("Not checked:")
                 .contains("Sent 2026-11-25 04:30 UTC")
@@ -99,14 +99,13 @@ class ProblemReportPdfTest {
         String text = text(draw(usual(), Language.CHINESE));
         assertThat(text)
                 .contains("举报K7M2PQ9XYZ的材料")
-                .contains("记录显示已售出：2026年11月25日")
-                .contains("刚买的？那是正常的。")
+                .contains("已于2026年11月25日在汉堡售出")
                 .contains("未核对：")
                 .contains("此码似为复制，或在另一件商品上见过")
                 .contains("Two bottles on the shelf")
                 .contains("已结束")
                 .contains("仅凭码不能证明实物")
-                .contains("举报人当时看到的内容（English）：Did you just buy it? Then this is right. Recorded as sold")
+                .contains("举报人当时看到的内容（English）：Sold on November 25")
                 .contains("自行核对的方法");
     }
 
@@ -144,11 +143,11 @@ class ProblemReportPdfTest {
     void theAnswerStaysInTheWordsOfThatMoment() throws IOException {
         ReportedVerdict then = answered(VerdictState.SOLD, Language.ENGLISH);
         String otherWords = then.words()
-                .replace("If it is still on offer as new, ask the seller why.", "Words of an older version.");
+                .replace("If someone offers it to you as new, do not buy it.", "Words of an older version.");
         ReportWithAttachments file = file(WORDS, new ReportedVerdict("en", otherWords, then.bundle()), "");
         assertThat(text(draw(file, Language.ENGLISH)))
                 .contains("Words of an older version.")
-                .doesNotContain("If offered as new");
+                .doesNotContain("If someone offers it");
     }
 
     @Test
@@ -183,7 +182,7 @@ class ProblemReportPdfTest {
         ReportedVerdict unproved =
                 new ReportedVerdict("en", given.words(), new byte[ReportedVerdict.BUNDLE_BYTES_MAX + 1]);
         assertThat(text(draw(file(WORDS, unproved, ""), Language.ENGLISH)))
-                .contains("Recorded as sold")
+                .contains("Sold on")
                 .contains("No proof was kept with this report.");
     }
 

@@ -31,6 +31,7 @@ class CheckVisitorDataTest {
                 "Java-http-client/17.0.9",
                 "WhatsApp/2.23.20.0",
                 "facebookexternalhit/1.1",
+                "Mozilla/5.0 (Linux; Android 12) AppleWebKit/537.36 Chrome/107.0 Mobile Safari/537.36 Tencent Security Team",
                 "Mozilla/5.0 (compatible; Googlebot/2.1; +http://www.example/bot.html)",
                 "Mozilla/5.0 (compatible; bingbot/2.0)",
                 "Mozilla/5.0 (Windows NT 10.0) SkypeUriPreview Preview/0.5",

@@ -37,8 +37,8 @@ class VerdictServiceTest {
         for (VerdictWording read : List.of(check(0, 1, "DE-HH"), check(0, 1, ""), check(0, 2, "CN-BJ"))) {
             assertThat(read.verdict().state()).isEqualTo(VerdictState.SOLD);
             assertThat(read.colour()).isEqualTo("blue");
-            assertThat(read.headline()).isEqualTo("Did you just buy it? Then this is right.");
-            assertThat(read.advice()).doesNotContain("do not buy", "copied");
+            assertThat(read.headline()).startsWith("Sold on ");
+            assertThat(read.warns()).isFalse();
             assertThat(read.verdict().reasons()).extracting(read::answer).doesNotContain(Verdict.Answer.DIFFERS);
         }
         assertThat(check(0, 2, "").aboutTheSale()).containsExactly("Checked 2 times since its sale.");
@@ -51,8 +51,9 @@ class VerdictServiceTest {
         VerdictWording read = check(1, 26, "FR-ARA");
 
         assertThat(read.colour()).isEqualTo("amber");
-        assertThat(read.headline()).isEqualTo("This code was checked 25 times since its sale.");
-        assertThat(read.advice()).startsWith("Recorded as sold on").contains("refilled");
+        assertThat(read.headline()).isEqualTo("Checked 25 times since its sale.");
+        assertThat(read.advice()).contains("may be a copy");
+        assertThat(read.aboutTheSale()).singleElement().asString().startsWith("Sold on ");
         JsonObject json = VerdictJson.of(read.verdict(), Optional.empty(), Language.ENGLISH);
         assertThat(json.getString("state")).isEqualTo("SOLD");
         assertThat(json.getJsonObject("checks").getInt("sinceSale")).isEqualTo(25);
@@ -74,7 +75,7 @@ class VerdictServiceTest {
         for (int item : List.of(2, 11)) {
             mark(item, CodeCopyMark.COPIED);
             assertThat(check(item, 1, "US-NY").colour()).isEqualTo("red");
-            assertThat(check(item, 1, "").headline()).endsWith("has found that this code was copied.");
+            assertThat(check(item, 1, "").headline()).endsWith("found copies of this code.");
 
             mark(item, CodeCopyMark.SHOWN_IN_PUBLIC);
             assertThat(check(item, 1, "FR-ARA").colour()).isEqualTo("grey");

@@ -2,9 +2,9 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.hiddencode.HiddenCodeService;
 import com.jitrace.app.consumer.ownership.OwnableItem;
+import com.jitrace.app.consumer.ownership.OwnableItemFinder;
 import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.goods.code.HiddenCodeUrl;
 import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.web.security.address.CodeGuessLimiter;
 import com.jitrace.app.web.security.address.HiddenCodeLimiter;
@@ -19,6 +19,7 @@ public class HiddenCodeForm {
 
     private static final int TYPED_CHARACTERS_MAX = 100;
     private static final String UNKNOWN_CITY = "place.not-found";
+    private static final String WRONG_CAP = "voucher.wrong-cap";
 
     /**
      * What became of the form.
@@ -37,6 +38,11 @@ public class HiddenCodeForm {
             return new Attempt(status, "", refusal, "");
         }
 
+        /** Whether the scanned hidden code is that of another item. A scan has no typing errors. */
+        public boolean isWrongCap() {
+            return refusal.equals(WRONG_CAP);
+        }
+
         /** Whether the form must ask for the 13 characters, although the browser may have scanned some. */
         public boolean doubtsScan() {
             return !typed.isEmpty() || !(refusal.isEmpty() || refusal.equals(UNKNOWN_CITY));
@@ -45,15 +51,22 @@ public class HiddenCodeForm {
 
     private final HiddenCodeService hiddenCodes;
     private final HiddenCodeLimiter limiter;
+    private final OwnableItemFinder ownableItemFinder;
 
     @Inject
-    HiddenCodeForm(HiddenCodeService hiddenCodes, HiddenCodeLimiter limiter) {
+    HiddenCodeForm(HiddenCodeService hiddenCodes, HiddenCodeLimiter limiter, OwnableItemFinder ownableItemFinder) {
+        this.ownableItemFinder = ownableItemFinder;
         this.hiddenCodes = hiddenCodes;
         this.limiter = limiter;
     }
 
-    void noteScan(OwnableItem item, HiddenCodeUrl link, CheckVisitorData visit) {
-        hiddenCodes.noteScan(item, link.hiddenCode().reveal(), visit);
+    /** Counts a scan of the hidden code if the item is opened already. The consumer's place may show that it is not the same table. */
+    void noteScan(String code, SecretText hiddenCode, CheckLocation location, CheckVisitorData visit) {
+        if (visit.person()) {
+            ownableItemFinder
+                    .findIfReachable(code)
+                    .ifPresent(item -> hiddenCodes.noteScan(item, hiddenCode.reveal(), location, visit));
+        }
     }
 
     Attempt submit(OwnableItem item, ItemPageParameters asked, CheckVisitorData visit, HttpServletRequest request) {
@@ -72,6 +85,9 @@ public class HiddenCodeForm {
             return Attempt.NONE;
         } else if (location.isEmpty()) {
             return new Attempt(422, "", UNKNOWN_CITY, typed.orElse(""));
+        } else if (request.getParameter("unseen") != null) {
+            // the script has just found the place, and it is published only after the consumer has seen it
+            return new Attempt(200, "", "", typed.orElse(""));
         }
         return switch (hiddenCodes.use(item, hiddenCode.get(), location.get(), visit)) {
             case HiddenCodeService.Accepted accepted ->
@@ -84,7 +100,7 @@ public class HiddenCodeForm {
             case HiddenCodeService.Refused.MISTYPED -> Attempt.refused(422, "m.refused.MISTYPED");
             case HiddenCodeService.Refused.WRONG_CODE -> {
                 limiter.wrong(visit.address(), item.id());
-                yield Attempt.refused(422, "m.refused.HIDDEN_CODE");
+                yield Attempt.refused(422, typed.isPresent() ? "m.refused.HIDDEN_CODE" : WRONG_CAP);
             }
         };
     }

@@ -4,6 +4,7 @@ import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnableItemFinder;
 import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.HiddenCodeUrl;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import jakarta.inject.Inject;
@@ -13,7 +14,6 @@ import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -68,10 +68,7 @@ public class HiddenCodeServlet extends HttpServlet {
 
     /** The answer is the same for any code, so that it helps nobody to guess one. */
     private void follow(HiddenCodeUrl link, HttpServletRequest request, HttpServletResponse response) {
-        CheckVisitorData visit = ItemServlet.visit(request);
-        if (visit.person()) {
-            ownableItemFinder.findIfReachable(link.code().value()).ifPresent(item -> form.noteScan(item, link, visit));
-        }
+        form.noteScan(link.code().value(), link.hiddenCode(), CheckLocation.NONE, ItemServlet.visit(request));
         cookies.keep(link, response);
         cookies.prepareBrowser(request, response);
         String language = request.getParameter("lang") == null
@@ -117,13 +114,10 @@ public class HiddenCodeServlet extends HttpServlet {
     private void show(
             Verdict verdict, HiddenCodeForm.Attempt attempt, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
-        ItemPage page = itemPageBuilder.page(verdict, asked(request), List.of());
-        boolean nothingToDo = verdict.unsealing().isPresent()
-                && attempt.voucher().isEmpty()
-                && page.productSection().offer().isEmpty();
-        if ((page.warns() && attempt.voucher().isEmpty())
-                || nothingToDo
-                || attempt.equals(HiddenCodeForm.Attempt.DONE)) {
+        ItemPage page = itemPageBuilder.page(verdict, asked(request), request);
+        boolean nothingToDo = page.productSection().offerForHiddenCode().isEmpty()
+                && (page.warns() || verdict.unsealing().isPresent());
+        if ((nothingToDo && attempt.voucher().isEmpty()) || attempt.equals(HiddenCodeForm.Attempt.DONE)) {
             redirect(
                     response,
                     page.path() + page.inLanguage(page.text().language().tag()));

@@ -2,6 +2,7 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.consumer.verification.VerdictWording;
+import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.goods.code.HiddenCodeUrl;
 
 /** The button by which a buyer says that the item is opened. */
@@ -20,7 +21,13 @@ public final class ItemOpenedButtonSection {
     /** Whether the hidden code would record the item as opened. For one that is not released, it tells the brand. */
     public boolean opens() {
         return wording.verdict().standing().seal().isIntact()
-                && wording.verdict().state() != VerdictState.CANCELLED;
+                && wording.verdict().state() != VerdictState.CANCELLED
+                && !wording.verdict().isLostOrStolen();
+    }
+
+    /** The place that the opening would publish. */
+    public String place() {
+        return wording.place(AdministrativeDivisions.city(asked.location().area()));
     }
 
     /** Whether the page leads a consumer who has scanned only the outer code to the form. */

@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A verdict's page in one language, for the template: the verdict and the product that it is about, and the sections below them. */
 public final class ItemPage {
@@ -39,9 +41,10 @@ public final class ItemPage {
     private final Optional<ProductTexts> productWords;
     private final List<Shown> pictures;
     private final Optional<LastPosition> lastPosition;
+    private final boolean capScanned;
 
     ItemPage(Verdict verdict, ItemPageParameters asked, PackPageContent packs, BrandContent brand) {
-        this(verdict, asked, packs, brand, Optional.empty());
+        this(verdict, asked, packs, brand, Optional.empty(), false);
     }
 
     ItemPage(
@@ -49,7 +52,9 @@ public final class ItemPage {
             ItemPageParameters asked,
             PackPageContent packs,
             BrandContent brand,
-            Optional<LastPosition> lastPosition) {
+            Optional<LastPosition> lastPosition,
+            boolean capScanned) {
+        this.capScanned = capScanned;
         this.lastPosition = lastPosition;
         this.brand = brand;
         this.verdict = verdict;
@@ -102,10 +107,6 @@ public final class ItemPage {
         return packs.electronicLabel()
                 .map(address -> address.pathIn(text.language().tag()))
                 .orElse("");
-    }
-
-    String code() {
-        return verdict.code();
     }
 
     public String state() {
@@ -168,6 +169,29 @@ public final class ItemPage {
 
     public String title() {
         return productWords.map(ProductTexts::name).orElseGet(() -> text.say("page.code", verdict.code()));
+    }
+
+    /** The line below the product's name: its lot, and the brand's validated domain. */
+    public String subtitle() {
+        String lot = verdict.standing().lot();
+        return Stream.of(lot.isEmpty() ? "" : text.say("recall.subject.lot", lot), verdict.domain())
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(" · "));
+    }
+
+    /** The address of the brand's customer service, or else of its site. */
+    Optional<String> contact() {
+        return brand.words()
+                .map(words -> words.text().link())
+                .filter(link -> !link.isEmpty())
+                .or(() -> Optional.of(verdict.domain())
+                        .filter(domain -> !domain.isEmpty())
+                        .map(domain -> "https://" + domain + "/"));
+    }
+
+    /** Whether this browser has just scanned a hidden code for the item. */
+    public boolean isCapScanned() {
+        return capScanned;
     }
 
     public String brandName() {
@@ -243,7 +267,7 @@ public final class ItemPage {
 
     /** The address of the page's first picture. */
     Optional<String> firstPicture() {
-        return comparing().step() == 0 ? pictures().stream().findFirst().map(Shown::small) : Optional.empty();
+        return pictures().stream().findFirst().map(Shown::small);
     }
 
     public List<String> signs() {
@@ -270,7 +294,7 @@ public final class ItemPage {
     }
 
     public VerdictCard card() {
-        return new VerdictCard(wording, asked);
+        return new VerdictCard(this, wording, asked, capScanned);
     }
 
     public ItemOpenedButtonSection sealSection() {
@@ -304,7 +328,7 @@ public final class ItemPage {
     }
 
     public JourneySection journeySection() {
-        return new JourneySection(verdict, text, wording, asked, packs.stepLabels(), lastPosition);
+        return new JourneySection(verdict, text, wording, packs.stepLabels(), lastPosition);
     }
 
     public ProofSection proofSection() {

@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 
 /** Combines a verdict, the brand's own text, its shops and the sections of industry packs into a page. */
 @ApplicationScoped
@@ -41,7 +40,15 @@ class ItemPageBuilder {
         this.publicPassportService = publicPassportService;
     }
 
-    ItemPage page(Verdict verdict, ItemPageParameters asked, List<Locale> languages) {
+    ItemPage page(Verdict verdict, ItemPageParameters asked, HttpServletRequest request) {
+        return page(
+                verdict,
+                asked,
+                ItemServlet.languages(request),
+                HiddenCodeCookies.scanned(request, verdict.code()).isPresent());
+    }
+
+    ItemPage page(Verdict verdict, ItemPageParameters asked, List<Locale> languages, boolean capScanned) {
         return new ItemPage(
                 verdict,
                 asked,
@@ -54,7 +61,8 @@ class ItemPageBuilder {
                                         .map(partPassportFinder::of)
                                         .orElse(Map.of())),
                 brandContentReader.of(verdict, asked.text()),
-                asked.map() ? brandContentReader.lastPosition(verdict) : Optional.empty());
+                brandContentReader.lastPosition(verdict),
+                capScanned);
     }
 
     /** The page of a sample, with what the signed-in brand has typed. */
@@ -66,22 +74,14 @@ class ItemPageBuilder {
                 sample.brand().isEmpty() ? BrandContent.NONE : content);
     }
 
-    private static boolean isScanned(ItemPage page, HttpServletRequest request) {
-        return HiddenCodeCookies.scanned(request, page.code()).isPresent();
-    }
-
     /** The page on which an item's buyer uses its hidden code. */
     void answer(ItemPage page, HiddenCodeForm.Attempt attempt, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
-        templates.answer(
-                "voucher.jte",
-                Map.of("page", page, "attempt", attempt, "scanned", isScanned(page, request)),
-                request,
-                response);
+        templates.answer("voucher.jte", Map.of("page", page, "attempt", attempt), request, response);
     }
 
     void answer(ItemPage page, HttpServletRequest request, HttpServletResponse response) throws IOException {
         response.setHeader("Content-Language", page.text().language().tag());
-        templates.answer("item.jte", Map.of("page", page, "scanned", isScanned(page, request)), request, response);
+        templates.answer("item.jte", Map.of("page", page), request, response);
     }
 }

@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * @param country ISO 3166-1 country whose regions are offered; "" shows the list of countries
  * @param province ISO 3166-2 region whose cities are offered
  * @param compare step of the comparison, or its result
- * @param map whether the map of the journey is shown
  * @param tap the receipt for a tap of the item's NFC tag, or ""
  */
 record ItemPageParameters(
@@ -36,7 +35,6 @@ record ItemPageParameters(
         Optional<String> country,
         Optional<String> province,
         String compare,
-        boolean map,
         String tap) {
     private static final int CITY_CHARACTERS_MAX = 80;
 
@@ -56,7 +54,6 @@ record ItemPageParameters(
                 Optional.ofNullable(parameter.apply("country")).map(code -> code.matches("[A-Z]{2}") ? code : ""),
                 Optional.ofNullable(parameter.apply("province")).filter(Regions::known),
                 Optional.ofNullable(parameter.apply("compare")).orElse(""),
-                parameter.apply("map") != null,
                 tapIn(parameter));
     }
 

@@ -33,6 +33,7 @@ public class ItemServlet extends HttpServlet {
     private static final String NO_GTIN = "0".repeat(14);
     private final transient ScanVerdictService scanVerdictService;
     private final transient ItemPageBuilder itemPageBuilder;
+    private final transient HiddenCodeForm hiddenCodeForm;
     private final transient BaseUrl baseUrl;
     private final transient DigitalLinkResponses digitalLinkResponses;
     private final transient ProofOfWorkGuard proofOfWorkGuard;
@@ -40,12 +41,14 @@ public class ItemServlet extends HttpServlet {
     @Inject
     public ItemServlet(
             ScanVerdictService scanVerdictService,
+            HiddenCodeForm hiddenCodeForm,
             ItemPageBuilder itemPageBuilder,
             BaseUrl baseUrl,
             DigitalLinkResponses digitalLinkResponses,
             ProofOfWorkGuard proofOfWorkGuard) {
         this.scanVerdictService = scanVerdictService;
         this.itemPageBuilder = itemPageBuilder;
+        this.hiddenCodeForm = hiddenCodeForm;
         this.baseUrl = baseUrl;
         this.digitalLinkResponses = digitalLinkResponses;
         this.proofOfWorkGuard = proofOfWorkGuard;
@@ -114,6 +117,12 @@ public class ItemServlet extends HttpServlet {
                 && proofOfWorkGuard.turnedAway(request, response, address)) {
             return;
         }
+        if (verdict.isOpenedByOthers() && !verdict.isOpenedByOthersThanAt("")) {
+            // the scan of the cap could not be counted, because only the place tells this stranger from a guest
+            HiddenCodeCookies.scanned(request, verdict.code())
+                    .ifPresent(
+                            hiddenCode -> hiddenCodeForm.noteScan(verdict.code(), hiddenCode, asked.location(), visit));
+        }
         ItemPage page = page(verdict, asked, request);
         if (page.state().equals(VerdictState.UNAVAILABLE.name())) {
             response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
@@ -128,10 +137,10 @@ public class ItemServlet extends HttpServlet {
 
     private ItemPage page(Verdict verdict, ItemPageParameters asked, HttpServletRequest request) {
         try {
-            return itemPageBuilder.page(verdict, asked, languages(request));
+            return itemPageBuilder.page(verdict, asked, request);
         } catch (JDBCException e) {
             log("a page is answered without the database: " + e.getSQLException());
-            return itemPageBuilder.page(scanVerdictService.withoutDatabase(verdict), asked, languages(request));
+            return itemPageBuilder.page(scanVerdictService.withoutDatabase(verdict), asked, request);
         }
     }
 

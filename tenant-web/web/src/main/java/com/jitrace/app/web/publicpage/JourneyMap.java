@@ -3,12 +3,8 @@ package com.jitrace.app.web.publicpage;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.Cities;
-import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,14 +23,18 @@ public final class JourneyMap {
 
     private final List<Point> points;
     private final List<Marker> markers;
+    private final DoubleSummaryStatistics across;
+    private final DoubleSummaryStatistics down;
 
     private JourneyMap(List<Point> points, List<Marker> markers) {
         this.markers = List.copyOf(markers);
         this.points = List.copyOf(points);
+        this.across = extent(Point::x, Marker::x);
+        this.down = extent(Point::y, Marker::y);
     }
 
-    /** A place of the journey, with the numbers of its events. */
-    public record Point(String x, String y, String steps) {}
+    /** A place of the journey. */
+    public record Point(String x, String y) {}
 
     /** What the map shows beside the steps. The style sheet uses the names. */
     public enum Kind {
@@ -50,20 +50,14 @@ public final class JourneyMap {
     public record Marker(Kind kind, String x, String y, String name) {}
 
     static JourneyMap of(List<Verdict.Step> journey, List<Place> further) {
-        Map<String, List<Integer>> steps = new LinkedHashMap<>();
-        for (int i = 0; i < journey.size(); i++) {
-            String area = journey.get(i).area();
-            if (!area.isEmpty()) {
-                steps.computeIfAbsent(AdministrativeDivisions.city(area), any -> new ArrayList<>())
-                        .add(i + 1);
-            }
-        }
-        List<Point> points = new ArrayList<>();
-        steps.forEach((area, numbers) -> AdministrativeDivisions.centre(area)
-                .ifPresent(centre -> points.add(new Point(
-                        x(centre),
-                        y(centre),
-                        numbers.stream().map(String::valueOf).collect(Collectors.joining(", "))))));
+        List<Point> points = journey.stream()
+                .map(Verdict.Step::area)
+                .filter(area -> !area.isEmpty())
+                .map(AdministrativeDivisions::city)
+                .distinct()
+                .flatMap(area -> AdministrativeDivisions.centre(area).stream())
+                .map(centre -> new Point(x(centre), y(centre)))
+                .toList();
         return new JourneyMap(
                 points,
                 further.stream()
@@ -90,9 +84,7 @@ public final class JourneyMap {
 
     /** The part of the map with all points and markers, twice as wide as high. */
     public String viewBox() {
-        DoubleSummaryStatistics across = extent(Point::x, Marker::x);
-        DoubleSummaryStatistics down = extent(Point::y, Marker::y);
-        double wide = Math.clamp(Math.max(withMargins(across), 2 * withMargins(down)), WIDTH_MIN, WORLD_WIDTH);
+        double wide = wide();
         double high = wide / 2;
         double x = Math.clamp((across.getMin() + across.getMax() - wide) / 2, 0, WORLD_WIDTH - wide);
         double y = Math.clamp((down.getMin() + down.getMax() - high) / 2, 0, WORLD_HEIGHT - high);
@@ -123,7 +115,7 @@ public final class JourneyMap {
 
     /** The consumer's name is below its marker and the others are above, because they are often close. */
     public String labelOffset(Marker marker) {
-        return unit(wide() / 19 * (marker.kind() == Kind.YOU ? 1 : -1));
+        return unit(wide() / 16 * (marker.kind() == Kind.YOU ? 1 : -1));
     }
 
     /** The line between the points, in the order of the journey. */
@@ -140,19 +132,14 @@ public final class JourneyMap {
     }
 
     public String letters() {
-        return unit(wide() / 26);
-    }
-
-    /** Distance of a label from its point. */
-    public String offset() {
-        return unit(wide() / 45);
+        return unit(wide() / 20);
     }
 
     private double wide() {
-        return Double.parseDouble(viewBox().split(" ")[2]);
+        return Math.clamp(Math.max(withMargins(across), 2 * withMargins(down)), WIDTH_MIN, WORLD_WIDTH);
     }
 
     private static String unit(double value) {
-        return String.format(Locale.ROOT, "%.2f", value);
+        return Double.toString(Math.round(value * 100) / 100.0);
     }
 }

@@ -26,7 +26,6 @@ public final class JourneySection {
     private final Verdict verdict;
     private final Texts text;
     private final VerdictWording wording;
-    private final ItemPageParameters asked;
     private final Map<String, String> stepLabels;
     private final Optional<LastPosition> lastPosition;
 
@@ -34,7 +33,6 @@ public final class JourneySection {
             Verdict verdict,
             Texts text,
             VerdictWording wording,
-            ItemPageParameters asked,
             Map<String, String> stepLabels,
             Optional<LastPosition> lastPosition) {
         this.lastPosition = lastPosition;
@@ -42,7 +40,6 @@ public final class JourneySection {
         this.verdict = verdict;
         this.text = text;
         this.wording = wording;
-        this.asked = asked;
     }
 
     /** An event of the journey. */
@@ -117,20 +114,12 @@ public final class JourneySection {
                 .toList();
     }
 
-    /** Whether the journey has places for a map. */
-    public boolean isMappable() {
-        return verdict.journey().stream()
-                .anyMatch(step -> !step.event().region().isEmpty());
-    }
-
-    /** The map, if it was requested and has points. */
+    /** The map, if it has points. */
     public List<JourneyMap> map() {
-        return asked.map()
-                ? Stream.of(JourneyMap.of(
-                                shown().stream().map(verdict.journey()::get).toList(), furtherPlaces()))
-                        .filter(map -> !map.points().isEmpty())
-                        .toList()
-                : List.of();
+        return Stream.of(JourneyMap.of(
+                        shown().stream().map(verdict.journey()::get).toList(), furtherPlaces()))
+                .filter(map -> !map.points().isEmpty())
+                .toList();
     }
 
     /** A line that explains a marker of the map. */

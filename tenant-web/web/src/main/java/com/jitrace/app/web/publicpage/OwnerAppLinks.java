@@ -15,7 +15,9 @@ public record OwnerAppLinks(Verdict verdict, VerdictWording wording, boolean has
     /** The buyer of an unreleased item cannot register it, but can tell the brand there. */
     public boolean claimable() {
         return verdict.state() == VerdictState.NOT_RELEASED
-                || (hasHiddenCode && FirstOwnerClaimService.obstacle(verdict).isEmpty());
+                || (hasHiddenCode
+                        && !verdict.isLostOrStolen()
+                        && FirstOwnerClaimService.obstacle(verdict).isEmpty());
     }
 
     /** The owner's public key, or "". */

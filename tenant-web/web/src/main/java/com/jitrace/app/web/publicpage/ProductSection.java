@@ -61,6 +61,16 @@ public final class ProductSection {
         return brand.offer().filter(any -> wording.earnsVoucher()).stream().toList();
     }
 
+    /** None or one: that of a buyer who has registered the item first, although its page warns everybody else. */
+    public List<VoucherOffer> ownersOffer() {
+        return brand.offer().filter(any -> wording.warnsOnlyOfOwner()).stream().toList();
+    }
+
+    /** None or one: whichever the hidden code gives. */
+    public List<VoucherOffer> offerForHiddenCode() {
+        return brand.offer().stream().toList();
+    }
+
     /** None or one. */
     public List<ProductMediaLink> video() {
         List<ProductMediaLink> videos = wording.verdict().product().map(ProductData::media).orElse(List.of()).stream()

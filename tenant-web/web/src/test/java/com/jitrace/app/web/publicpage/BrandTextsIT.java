@@ -48,7 +48,7 @@ class BrandTextsIT {
             request.signIn(BRAND.organisation.person(Role.BRAND_ADMIN));
             BrandPresentationService brandPresentationService =
                     TestApplication.running().the(BrandPresentationService.class);
-            brandPresentationService.keep(BrandAppearance.PLAIN.with("#00aa00", "#00bb00", "LINKS,SHOPS"));
+            brandPresentationService.keep(BrandAppearance.PLAIN.with("#00aa00", "#00bb00", "LINKS"));
             brandPresentationService.keep(Map.of("en", new BrandText("hello" + MARKUP, "care" + MARKUP, "")));
         }
 
@@ -56,19 +56,19 @@ class BrandTextsIT {
                 .containsSubsequence(
                         "#00aa00",
                         "#00bb00",
-                        "with the signs below",
                         "name&lt;i",
+                        "1 sign to look for",
                         "link&lt;i",
-                        "shop&lt;i",
                         "story&lt;i",
                         "hello&lt;i",
                         "care&lt;i",
-                        "sign&lt;i")
+                        "sign&lt;i",
+                        "shop&lt;i")
                 .doesNotContain("<i>", "photo");
 
         BRAND.approved("recalls", goods.all().and("reason", "why" + MARKUP).and("remedy", "Return it"));
         assertThat(read(item, "en"))
-                .containsSubsequence("verdict red", "why&lt;i", "name&lt;i", "care&lt;i")
+                .containsSubsequence("name&lt;i", "verdict red", "why&lt;i", "care&lt;i")
                 .doesNotContain("<i>", "#00aa00", "#00bb00", "link&lt;i", "hello&lt;i");
     }
 

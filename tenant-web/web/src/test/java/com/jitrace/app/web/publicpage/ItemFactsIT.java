@@ -141,7 +141,7 @@ class ItemFactsIT {
                         "last.tasting.passed=no", "last.tasting.score=62", "last.tasting.report", "file.picture");
         assertThat(file(0, Hash.over(report).hex(), "pdf").expect(200).bytes()).isEqualTo(report);
         assertThat(page(0, "lang=en"))
-                .contains("Tasting · Score", "91", "Passed", "/0/" + picture + ".jpg", "with the photo below")
+                .contains("Tasting · Score", "91", "Passed", "/0/" + picture + ".jpg", "Compare with the photos")
                 .doesNotContain(otherPicture);
         assertThat(page(0, "lang=de&compare=1"))
                 .contains("Bestanden", "alt=\"Ihre Dose\"", "genau diesen Artikel", "compare-same");

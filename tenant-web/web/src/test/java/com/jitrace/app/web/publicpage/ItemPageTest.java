@@ -35,49 +35,45 @@ class ItemPageTest {
     void everyStateSaysWhatItMustInBothLanguages() {
         assertSays(
                 VerdictState.OPEN,
-                "Helan Estate issued this code and released the item for sale. No sale or recall is on record. Compare the item with the photo and signs below.",
-                "此码由Helan Estate签发，商品已正常出厂。没有售出或召回记录。请对照下方照片和特征查看实物。");
+                "Issued by Helan Estate. A code can be copied, so check the place and the item too.",
+                "此码由Helan Estate签发。二维码可被复制，请再核对地点和实物。");
+        assertSays(
+                VerdictState.MATCH,
+                "Status and place both fit. A code can be copied, so check the item too.",
+                "状态与地点均相符。二维码可被复制，请再核对实物。");
         assertSays(
                 VerdictState.SOLD,
-                "Recorded as sold on October 5, 2026 in Paris, Île-de-France, France. That is right if you bought it then, or got it as a present. "
-                        + "If it is on offer as new, ask the seller why.",
-                "记录显示已售出：2026年10月5日，法国法兰西岛巴黎。如果是您当时购买或获赠的，这是正常的。如果它仍被当作新品出售，请向卖家询问原因。");
+                "Sold on October 5, 2026 in Paris. If someone offers it to you as new, do not buy it.",
+                "已于2026年10月5日在巴黎售出。如有人将其当作新品出售，请勿购买。");
         assertSays(
                 VerdictState.RECALLED,
                 "Recalled: stop using this product. Lot L-19: The cork leaks. Bring the bottle back.",
                 "产品召回：请停止使用。批号L-19：The cork leaks。Bring the bottle back。");
         assertSays(
                 VerdictState.REPEATED,
-                "Many people have checked this code: 7 times in 3 regions since October 2026. That is unusual for one item. "
-                        + "The code may have been copied. Compare the item with the photo and signs below.",
-                "此码已被多人核验：自2026年10月起在3个地区共7次。一件商品很少被核验这么多次，此码可能已被复制。请对照下方照片和特征查看实物。");
+                "This code may be a copy. Do not buy it before Helan Estate has answered you.",
+                "此码可能已被复制。Helan Estate答复前，请勿购买。");
         assertSays(
                 VerdictState.RETIRED,
-                "Helan Estate no longer uses this service. The code’s batch is on record; we can no longer check this"
-                        + " code. That says nothing against the item.",
-                "Helan Estate已不再使用本服务。此码的码批次有记录，但已无法核验。这不代表商品有问题。");
-        assertSays(VerdictState.STOLEN, "Reported lost or stolen. Do not buy.", "此商品已挂失。请勿购买。");
+                "Helan Estate no longer uses this service. We can no longer check it, which says nothing against the item.",
+                "Helan Estate已不再使用本服务。此码已无法查询，但这不代表商品有问题。");
+        assertSays(VerdictState.STOLEN, "Reported lost or stolen. Do not buy it.", "此商品已挂失。请勿购买。");
         assertSays(
                 VerdictState.NOT_RELEASED,
-                "Not released for sale. The code exists, but the brand has not released the item.",
-                "尚未激活，不应销售。此码存在，但品牌尚未激活该商品。");
+                "Not released for sale. Do not buy it, and tell Helan Estate where you saw it.",
+                "此商品尚未出厂。请勿购买，并向Helan Estate反馈销售地点。");
         assertSays(
                 VerdictState.UNKNOWN,
-                "No record of this code. Check the characters. If they match the label, no brand registered it here.",
-                "没有此码的记录。请核对字符；若与标签一致，则没有品牌在此登记过。");
+                "No record of this code. Check the characters; if they match the label, do not buy.",
+                "查无此码。请核对字符；如与标签一致，请勿购买。");
         assertSays(
                 VerdictState.MISTYPED,
                 "This code looks mistyped. Compare it with the label, character by character.",
                 "防伪码可能输入有误。请逐个字符与标签核对。");
         assertSays(
                 VerdictState.UNAVAILABLE,
-                "We cannot check right now. This is not a verdict on the item. Try again in a minute, before you buy.",
-                "暂时无法核验。目前无法判断此商品的情况。请在一分钟后重试，再决定是否购买。");
-        assertSays(
-                VerdictState.MATCH,
-                "This code is registered by Helan Estate. 2 of 2 checks fit. Compare the item with the photo and "
-                        + "signs below. A code can be copied, so a code alone does not prove the item.",
-                "此码由Helan Estate签发。2项核对均相符。请对照下方照片和特征查看实物。二维码可以被复制，仅凭码不能证明实物。");
+                "We cannot check right now. Try again in a minute, before you buy.",
+                "暂时无法查询。请一分钟后重新查询，再决定是否购买。");
     }
 
     @Test
@@ -85,9 +81,7 @@ class ItemPageTest {
         List<Reason> part = List.of(new Reason(Question.STATUS, Answer.DIFFERS, "status.consumed", "Gift set"));
         ItemPage page = page(verdict(VerdictState.MISMATCH, "Helan Estate", IN_PARIS, part), Language.ENGLISH);
         assertThat(page.headline() + " " + page.advice())
-                .isEqualTo(
-                        "Registered by Helan Estate, as part of Gift set. That is right if it came with that product. "
-                                + "If it is offered alone as new, ask the seller why.");
+                .isEqualTo("Part of Gift set. If it is offered alone as new, ask the seller why.");
     }
 
     @Test
@@ -152,7 +146,7 @@ class ItemPageTest {
         Verdict.Sale sale = new Verdict.Sale("2026-10-05", "", "CN-SH");
         assertThat(page(verdict(VerdictState.SOLD, "Helan Estate", sale, FITTING), Language.ENGLISH)
                         .headline())
-                .isEqualTo("Recorded as sold on October 5, 2026 in Shanghai, China.");
+                .isEqualTo("Sold on October 5, 2026 in Shanghai.");
     }
 
     @Test
@@ -160,41 +154,25 @@ class ItemPageTest {
         Verdict.Sale sale = new Verdict.Sale("2026-10-05", "Hamburg", "DE-HH");
         assertThat(page(verdict(VerdictState.SOLD, "Helan Estate", sale, FITTING), Language.ENGLISH)
                         .headline())
-                .isEqualTo("Recorded as sold on October 5, 2026 in Hamburg, Germany.");
+                .isEqualTo("Sold on October 5, 2026 in Hamburg.");
     }
 
     /** The record was checked on 21 September 2026. */
     @Test
-    void aBuyerAtHomeIsToldFirstThatThisIsRight() {
-        for (String day : List.of("2026-09-22", "2026-09-21", "2026-08-22")) {
-            ItemPage fresh = page(sold(day), Language.ENGLISH);
-            assertThat(fresh.headline()).as(day).isEqualTo("Did you just buy it? Then this is right.");
-            assertThat(fresh.advice())
-                    .startsWith("Recorded as sold on ")
-                    .endsWith(
-                            " in Hamburg, Germany. That also fits a parcel or a present. If it is still on offer as new, ask the seller why.");
-            assertThat(fresh.state()).isEqualTo("SOLD");
+    void aSaleIsNoWarningHoweverOldItIs() {
+        for (String day : List.of("2026-09-21", "2025-08-12")) {
+            Verdict.Sale sale = new Verdict.Sale(day, "Hamburg", "DE-HH");
+            assertThat(page(verdict(VerdictState.SOLD, "Helan Estate", sale, FITTING), Language.ENGLISH)
+                            .colour())
+                    .isEqualTo("blue");
         }
-        assertThat(page(sold("2026-09-21"), Language.CHINESE).headline()).isEqualTo("刚买的？那是正常的。");
-        assertThat(page(sold("2026-09-21"), Language.CHINESE).advice())
-                .isEqualTo("记录显示已售出：2026年9月21日，德国汉堡。网购或他人赠送的也是如此。如果它仍作为新品在售，请向卖家问明原因。");
-        assertThat(page(sold("2026-08-21"), Language.ENGLISH).headline())
-                .as("after 30 days it is rather offered again")
-                .startsWith("Recorded as sold on August 21, 2026");
-        assertThat(page(sold("2026-08-12"), Language.ENGLISH).colour())
-                .as("a first check 40 days after the sale")
-                .isEqualTo("blue");
-    }
-
-    private static Verdict sold(String day) {
-        return verdict(VerdictState.SOLD, "Helan Estate", new Verdict.Sale(day, "Hamburg", "DE-HH"), FITTING);
     }
 
     @Test
     void aNameWithMarkupOrBracesIsJustAName() {
         assertThat(page(verdict(VerdictState.OPEN, "<b>{0}'s</b>", IN_PARIS, FITTING), Language.ENGLISH)
                         .headline())
-                .isEqualTo("<b>{0}'s</b> issued this code and released the item for sale.");
+                .isEqualTo("Issued by <b>{0}'s</b>.");
     }
 
     @Test
@@ -235,8 +213,7 @@ class ItemPageTest {
                 with(Optional.empty(), new Verdict.Record(5, TIME, TIME + 600_000, List.of()), VerdictState.OPEN),
                 Language.ENGLISH);
         assertThat(stale.headline() + " " + stale.advice())
-                .isEqualTo("Registered by Helan Estate. One check is still open. The record is 10 minutes old, so its "
-                        + "newest entries may be missing here. Try again later.");
+                .isEqualTo("The record is not up to date. Try again in a minute, before you buy.");
     }
 
     @Test
@@ -369,14 +346,12 @@ class ItemPageTest {
     void aPartThatIsHeldOrRecalledIsTheCheckThatIsOpen() {
         says(
                 "status.part-held",
-                "Registered by Helan Estate. A part inside is being checked. Ask Helan Estate before you use the"
-                        + " product.",
-                "此码由Helan Estate签发，内部有零件正在核查。使用产品前请咨询Helan Estate。");
+                "A part inside is being checked. Ask Helan Estate before you buy or use it.",
+                "内部有零件正在核查。购买或使用前，请先咨询Helan Estate。");
         says(
                 "status.part-recalled",
-                "Registered by Helan Estate. A part inside has been recalled. Ask Helan Estate before you use the"
-                        + " product.",
-                "此码由Helan Estate签发，内部有零件已被召回。使用产品前请咨询Helan Estate。");
+                "A part inside has been recalled. Ask Helan Estate before you buy or use it.",
+                "内部有零件已被召回。购买或使用前，请先咨询Helan Estate。");
     }
 
     private static void says(String detail, String english, String chinese) {

@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 
 class JourneyMapTest {
     @Test
-    void everyRegionIsOnePointWithTheNumbersOfItsSteps() {
+    void everyRegionIsOnePoint() {
         JourneyMap map = JourneyMap.of(journey("FR-GES", "", "DE-HH", "DE-HH"), List.of());
-        assertThat(map.points()).extracting(JourneyMap.Point::steps).containsExactly("1", "3, 4");
+        assertThat(map.points()).hasSize(2);
         // Hamburg is at 53.6° N, 10.0° E; four units per degree, counted from 180° W and 90° N
         assertThat(Double.parseDouble(map.points().get(1).x())).isBetween(758.0, 762.0);
         assertThat(Double.parseDouble(map.points().get(1).y())).isBetween(144.0, 148.0);

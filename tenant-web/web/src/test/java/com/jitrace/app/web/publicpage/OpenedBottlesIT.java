@@ -72,12 +72,14 @@ class OpenedBottlesIT {
         List<String> pages = AtOnce.each(
                 table,
                 guest -> guest.send("POST", "/h/" + bottles.code(0), "application/x-www-form-urlencoded", SHANTOU)
-                        .expect(200)
                         .text());
 
         assertThat(pages)
-                .isNotEmpty()
-                .allSatisfy(page -> assertThat(page).contains(bottles.ref() + "-A", " in Shantou"));
+                .as("only the browser that opened it sees the voucher")
+                .filteredOn(page -> page.contains(bottles.ref() + "-"))
+                .singleElement()
+                .asString()
+                .contains(bottles.ref() + "-A", " in Shantou");
         assertThat(VerdictCheckers.accept(bottles, 0)).isEqualTo("OPENED");
         assertThat(bottles.acts(0)).containsExactly("release", "ship", "observe");
         assertThat(events("item.opened", bottles)).isEqualTo(1);
@@ -102,7 +104,7 @@ class OpenedBottlesIT {
         aDayPasses();
         Drinker stranger = new Drinker();
         assertThat(stranger.opens(outer + "?lang=zh-CN"))
-                .contains(AMBER, "在广东省汕头市开封", "report-now")
+                .contains(AMBER, "在汕头市开封", "report-now")
                 .doesNotContain("voucher-offer");
         assertThat(alerts(bottles)).singleElement().satisfies(alert -> {
             assertThat(alert.getString("kind")).isEqualTo("REFILL");
@@ -135,10 +137,72 @@ class OpenedBottlesIT {
         DEALER.distributor.record("sales", bottles.items(0, 0).in("CN-GD"));
         OwnerKey.claimed(bottles.code(0), Drinker.hiddenCode(bottles, 0));
 
-        assertThat(open(bottles, 0, SHANTOU)).contains(bottles.ref() + "-A");
-        assertThat(new Drinker().opens("/c/" + bottles.code(0))).doesNotContain("voucher-offer");
+        Drinker buyer = new Drinker();
+        assertThat(buyer.opens("/c/" + bottles.code(0))).contains("to-voucher");
+        String form = buyer.opens("/h/" + bottles.code(0));
+        assertThat(buyer.page(buyer.presses(form, "inner=" + Drinker.hiddenCode(bottles, 0) + "&" + SHANTOU)))
+                .contains(bottles.ref() + "-A");
+        assertThat(new Drinker().opens("/c/" + bottles.code(0))).doesNotContain("to-voucher");
         assertThat(new Drinker().opens("/c/" + bottles.code(1) + "?near=CN-4301"))
                 .contains("voucher-offer");
+    }
+
+    @Test
+    void aFarStrangerIsWarnedAtOnceAndNoOtherBrowserSeesTheVoucher() {
+        Batch bottles = shipped(DEALER, 1);
+        BRAND.offerVouchers(bottles, "A", "B");
+        Drinker first = new Drinker();
+        String form = first.scansCap(bottles, 0);
+        assertThat(first.page(first.presses(form, SHANTOU))).contains(bottles.ref() + "-A", "#claim/");
+
+        Drinker stranger = new Drinker();
+        assertThat(stranger.scansCap(bottles, 0)).contains(BLUE).doesNotContain("to-voucher", "use-hidden");
+        assertThat(stranger.page(stranger.presses(form, ""))).doesNotContain(bottles.ref() + "-");
+        assertThat(stranger.opens("/c/" + bottles.code(0) + "?" + SHANTOU)).contains(BLUE);
+        assertThat(alerts(bottles)).isEmpty();
+
+        assertThat(stranger.opens("/c/" + bottles.code(0) + "?near=CN-2301")).contains(AMBER, "report-now");
+        assertThat(alerts(bottles)).map(alert -> alert.getString("kind")).contains("REFILL");
+    }
+
+    @Test
+    void aCapLooksGoodOnlyOnceItIsCheckedAndAForeignOneLeadsToAReport() {
+        Batch bottles = shipped(DEALER, 2);
+        Drinker drinker = new Drinker();
+
+        String form = drinker.opens("/h/" + bottles.code(0) + Drinker.hiddenCode(bottles, 1));
+
+        assertThat(form).contains("class=\"verdict grey\"", "The hidden code is not checked yet.");
+        assertThat(drinker.presses(form, SHANTOU).expect(422).text())
+                .contains("does not belong to this item", "report-now")
+                .doesNotContain("use-hidden");
+    }
+
+    @Test
+    void aPlaceThatTheScriptFoundIsShownBeforeItIsPublished() {
+        Batch bottles = shipped(DEALER, 1);
+        Drinker drinker = new Drinker();
+
+        String question = drinker.page(drinker.presses(drinker.scansCap(bottles, 0), "near=MY-01&unseen=true"));
+
+        assertThat(question).contains("Everybody will read that it was opened in Johor, Malaysia.");
+        assertThat(events("item.opened", bottles)).isZero();
+        assertThat(drinker.page(drinker.presses(question, "city=Hamburg"))).contains(" in Hamburg.");
+    }
+
+    @Test
+    void aStolenBottleIsNeitherOpenedNorRegistered() {
+        Batch bottles = shipped(DEALER, 2);
+        String form = new Drinker().scansCap(bottles, 1).replace(bottles.code(1), bottles.code(0));
+        BRAND.user.post(
+                "goods-marks", Body.of("mark", "STOLEN").and("by", "CODES").and("goods", List.of(bottles.code(0))));
+        Drinker drinker = new Drinker();
+
+        assertThat(drinker.scansCap(bottles, 0))
+                .contains("class=\"verdict red\"", "report-now")
+                .doesNotContain("use-hidden", "#claim/", "to-opened");
+        drinker.presses(form, SHANTOU);
+        assertThat(events("item.opened", bottles)).isZero();
     }
 
     @Test
@@ -186,7 +250,7 @@ class OpenedBottlesIT {
                 .contains("role=\"alert\"", "value=\"" + hidden);
         assertThat(drinker.page(drinker.presses(
                         form, "inner=" + hidden + "&city=" + URLEncoder.encode("潮南区", StandardCharsets.UTF_8))))
-                .contains(BLUE, " in Shantou, Guangdong")
+                .contains(BLUE, " in Shantou.")
                 .doesNotContain("Chaonan");
 
         assertThat(open(bottles, 1, "city=")).as("without a place").containsPattern("Opened on [^<]*\\d{4}\\.<");
@@ -225,7 +289,7 @@ class OpenedBottlesIT {
 
         assertThat(VerdictCheckers.accept(bottles, 1)).isEqualTo("SOLD");
         aDayPasses();
-        assertThat(new Drinker().opens("/c/" + bottles.code(1))).contains(AMBER, "Opened on", "Recorded as sold on");
+        assertThat(new Drinker().opens("/c/" + bottles.code(1))).contains(AMBER, "Opened on", "Sold on");
     }
 
     @Test
@@ -242,7 +306,7 @@ class OpenedBottlesIT {
         assertThat(alerts(bottles)).isEmpty();
         assertThat(new Drinker().opens("/c/" + bottles.code(0) + "?near=CN-4403"))
                 .as("the place of opening is no part of the channel")
-                .contains("meant for another region", "Record of opening withdrawn");
+                .contains("Meant for sale in another region", "Record of opening withdrawn");
         assertThat(open(bottles, 0, SHANTOU)).contains(BLUE, " in Shantou");
     }
 

@@ -21,6 +21,6 @@ public final class ShownItems {
                 parameter -> null);
         return application
                 .the(ItemPageBuilder.class)
-                .page(application.the(VerdictService.class).verify(code), asked, List.of());
+                .page(application.the(VerdictService.class).verify(code), asked, List.of(), false);
     }
 }

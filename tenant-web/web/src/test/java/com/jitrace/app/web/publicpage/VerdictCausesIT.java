@@ -25,22 +25,22 @@ class VerdictCausesIT {
     void oneItemGoesFromItsOrderToItsRecall() {
         Batch wine = BRAND.issued(BRAND.product("Brut"), 10);
         String item = address(wine, 2);
-        assertSays(item, "NOT_RELEASED", "Not released for sale. The code exists,", "尚未激活，不应销售。");
+        assertSays(item, "NOT_RELEASED", "Not released for sale. Do not buy it,", "此商品尚未出厂。");
 
         BRAND.admin.record("releases", wine.items(0, 4).in("FR-GES"));
-        assertSays(item, "OPEN", "released the item for sale. No sale or recall", "商品已正常出厂");
+        assertSays(item, "OPEN", "check the place and the item too", "请再核对地点和实物");
 
         BRAND.partner().holds(wine.items(0, 4));
-        assertSays(item + "region=DE-HH&", "MATCH", "4 of 4 checks fit. Look closely at the item", "4项核对均相符");
+        assertSays(item + "region=DE-HH&", "MATCH", "Status and place both fit.", "状态与地点均相符");
 
         BRAND.partner()
                 .distributor
                 .record("sales", Body.codes(wine.code(2)).in("DE-NW").and("city", "Köln"));
-        assertSays(item, "SOLD", "in Köln, North Rhine-Westphalia, Germany. That also fits", "刚买的");
-        assertSays(item + "region=US-NY&", "SOLD", "Then this is right.", "那是正常的");
+        assertSays(item, "SOLD", "in Köln. If someone offers it", "售出");
+        assertSays(item + "region=US-NY&", "SOLD", "in Köln.", "售出");
         assertThat(page(item + "region=US-NY&lang=zh-CN").text())
                 .as("a present")
-                .doesNotContain("✗", "请勿购买");
+                .doesNotContain("✗", "data-answer=\"DIFFERS\"");
 
         BRAND.admin.record(
                 "batches/" + wine.ref() + "/cancellations", Body.of("first", 8).and("last", 9));
@@ -62,11 +62,7 @@ class VerdictCausesIT {
         importer.authorise(TestPartner.scope("receive", "sell").and("regions", List.of("DE")));
         importer.holds(wine.all());
 
-        assertSays(
-                address(wine, 0) + "region=US-NY&",
-                "MISMATCH",
-                "not meant for sale in New York, United States",
-                "但商品并非供");
+        assertSays(address(wine, 0) + "region=US-NY&", "MISMATCH", "Not meant for sale in New York.", "此商品不在纽约");
     }
 
     @Test
@@ -96,7 +92,7 @@ class VerdictCausesIT {
             ConsumerDevice.in(person).asks("GET", page + "region=" + (person % 2 == 0 ? "SE-AB" : "DE-BY"));
         }
         assertThat(checks(wine)).isEqualTo(12);
-        assertSays(address(wine, 0), "REPEATED", "checked this code: 12 times in 3 regions since", "在3个地区共12次");
+        assertSays(address(wine, 0), "REPEATED", "This code may be a copy.", "此码可能已被复制");
         assertThat(page(address(wine, 0)).text()).doesNotContainPattern("127\\.0\\.[1-9]");
     }
 

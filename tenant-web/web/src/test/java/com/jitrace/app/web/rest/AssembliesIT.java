@@ -61,7 +61,7 @@ class AssembliesIT {
     void partsAreBuiltInAndTheWayGoesBackAndForth() {
         buildThreeCars();
 
-        assertThat(wheels.verdict(0).getString("headline")).endsWith(", as part of Car.");
+        assertThat(wheels.verdict(0).getString("headline")).isEqualTo("Part of Car.");
         assertThat(trace("back", cars.code(0)).stream().skip(1))
                 .extracting(node ->
                         node.getString("items", "counted") + " " + node.getString("lot") + " ×" + node.getInt("count"))

@@ -145,8 +145,8 @@ class SilentPartnersIT {
         VerdictWording page = Shoppers.read(jars, 0, "ES-MD");
         assertThat(page.colour() + " " + page.isReassuring() + " " + page.label())
                 .isEqualTo("blue false Checked often");
-        assertThat(page.earlierChecks().orElseThrow()).startsWith("Checked 60 times, first on ");
-        assertThat(Shoppers.read(jars, 1, "").earlierChecks()).contains("This is the first check of this code.");
+        assertThat(page.earlierChecks().orElseThrow()).startsWith("Checked 60 times since ");
+        assertThat(Shoppers.read(jars, 1, "").earlierChecks()).contains("First check.");
         assertThat(only("COPY").getJsonArray("places")).hasSize(5);
 
         AlertFilter filter = new AlertFilter(
@@ -201,7 +201,7 @@ class SilentPartnersIT {
                         .object()
                         .getInt("sold"))
                 .isEqualTo(1);
-        assertThat(Shoppers.read(jars, 0, "FR-IDF").advice()).contains("in France.");
+        assertThat(Shoppers.read(jars, 0, "FR-IDF").headline()).endsWith("in France.");
 
         APPLICATION.settleAndPublish();
         BRAND.admin.record(

@@ -91,10 +91,14 @@ class PlaceComparisonIT {
         Batch bottles = shipped();
         VerdictWording shenzhen = wording(bottles, CheckLocation.located(List.of("CN-4403")), Language.ENGLISH);
         assertThat(shenzhen.places().ofItem())
-                .containsExactly("Last recorded in Luzhou, Sichuan, China.", "Shipped to a dealer for Shantou.");
-        assertThat(shenzhen.places().ofConsumer())
-                .isEqualTo("You seem to be in Shenzhen, Guangdong, China, about 290 km from Shantou.");
+                .containsExactly("Last recorded in Luzhou, Sichuan, China.", "Shipped for sale in Shantou.");
+        assertThat(shenzhen.places().ofConsumer()).isEqualTo("You are in Shenzhen, about 290 km from Shantou.");
         assertThat(shenzhen.colour()).isEqualTo("blue");
+        assertThat(wording(bottles, CheckLocation.located(List.of("CN-4405")), Language.ENGLISH)
+                        .places()
+                        .ofConsumer())
+                .as("the right city has no distance to the distillery")
+                .isEqualTo("You are in Shantou.");
 
         VerdictWording chaozhou = wording(bottles, CheckLocation.located(List.of("CN-4451")), Language.CHINESE);
         assertThat(chaozhou.isReassuring()).isTrue();
@@ -132,7 +136,7 @@ class PlaceComparisonIT {
                 .get(item(bottles) + "?near=CN-4403&lang=zh-CN")
                 .expect(200);
         JsonObject answer = reply.object();
-        assertThat(answer.getString("headline")).endsWith("日，广东省汕头市。");
+        assertThat(answer.getString("headline")).endsWith("日在汕头市售出。");
         assertThat(answer.getJsonObject("sale").getString("division")).isEqualTo("CN-4405");
         assertThat(Reply.rows(answer, "journey"))
                 .extracting(step -> step.getString("division", ""))
@@ -199,8 +203,8 @@ class PlaceComparisonIT {
                     .contains("place.other-region")
                     .doesNotContain("CN-4405");
             VerdictWording shenzhen = wording(bottles, CheckLocation.located(List.of("CN-4403")), Language.CHINESE);
-            assertThat(shenzhen.places().ofItem()).containsExactly("最近一次记录在四川省泸州市。", "已发往经销商。");
-            assertThat(shenzhen.places().ofConsumer()).startsWith("您似乎在广东省深圳市，距泸州市约");
+            assertThat(shenzhen.places().ofItem()).containsExactly("最近记录地：四川省泸州市。", "已发往经销商。");
+            assertThat(shenzhen.places().ofConsumer()).startsWith("您在深圳市，距泸州市约");
         } finally {
             hideTerritories(false);
         }

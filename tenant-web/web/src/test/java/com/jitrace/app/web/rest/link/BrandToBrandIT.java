@@ -102,7 +102,7 @@ class BrandToBrandIT {
                 .containsExactly(1L, 0L, 1L);
         assertThat(workshop.get("notices").text()).contains("quality.recalled-inside");
         assertThat(IntStream.range(0, 6)
-                        .filter(battery -> page(batteries, battery).contains("Do not use it. Ask the shop")))
+                        .filter(battery -> page(batteries, battery).contains("Do not use it, and ask the shop")))
                 .containsExactly(1, 2, 3);
 
         CELLS.admin.post(atCells + "/all-clears", Body.EMPTY).expect(204);

@@ -44,7 +44,7 @@ class LotsIT {
         assertThat(shop.post("sales", milk.items(1, 1).in("DE-HH")).faults()).containsExactly("capture.expired");
         assertThat(milk.state(1)).isEqualTo("MISMATCH");
         assertThat(milk.verdict(1).getJsonObject("lot").getString("expires")).isEqualTo(expiry);
-        assertThat(ShownItems.page(milk, 1).headline()).startsWith("This item expired on");
+        assertThat(ShownItems.page(milk, 1).headline()).startsWith("Expired on");
         assertThat(milk.state(0)).as("sold in time").isNotEqualTo("MISMATCH");
         assertThat(ShownItems.page(milk, 0).notes()).anyMatch(note -> note.startsWith("This item expired on"));
         shop.record("shipments", milk.items(1, 1).and("to", BRAND.party).in("DE-HH"));

@@ -83,7 +83,7 @@ class StoppedGoodsIT {
             assertThat(verdict.getString("assessment")).isEqualTo("WARNING");
             assertThat(verdict.toString()).contains("status.held").doesNotContain("Glass");
         });
-        assertThat(juice.verdict(0).getString("headline")).endsWith("The brand is checking this item.");
+        assertThat(juice.verdict(0).getString("headline")).endsWith(" is checking this item.");
         assertThat(new VerdictWording(
                                 APPLICATION.the(VerdictService.class).verify(juice.code(1)), Texts.in(Language.ENGLISH))
                         .notes())
