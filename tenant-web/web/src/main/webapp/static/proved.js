@@ -72,10 +72,11 @@ export function compare(words, answer) {
     && (isBusinessStep(step, at) || (step.act === 'observe' ? OBSERVATIONS : [step.act]).some(act => stop.startsWith(words['act.' + act]))
       || (step.by === 'brand' && ['receive', 'pack'].includes(step.act) && stop.startsWith(words['journey.back-at-brand'])));
   const steps = answer.journey.filter((step, at) => !isMeans(step, answer.journey[at + 1]));
-  // several states share the words about a code's checks, and those about an opened item
+  // several states share the words about a code's checks, and those about an opened or held item
   const doubted = answer.reasons.some(reason => reason.question === 'HISTORY' && reason.answer !== 'FITS');
   const opened = answer.reasons.some(reason => reason.id === 'status.opened');
-  const states = [state, doubted && 'REPEATED', opened && 'OPENED', answer.assessment !== 'WARNING' && 'CAP'].filter(Boolean);
+  const held = answer.reasons.some(reason => reason.id === 'status.held');
+  const states = [state, doubted && 'REPEATED', opened && 'OPENED', held && 'OPEN.held', answer.assessment !== 'WARNING' && 'CAP'].filter(Boolean);
   const fits = isOf(words, states, 'head', said('#headline'))
     && isOf(words, states, 'text', said('[data-state] .advice')) && said('.brand') === tidy(answer.brand || 'JiTrace')
     // the number of checks may have grown since the page was made

@@ -143,11 +143,12 @@ final class FactValues {
         return new StepHistory<>(item.steps(), ProcessStep::name, ProcessStep::at).last(name, endedBy);
     }
 
-    /** A return, or a shipment to a party that had the goods before the sender first got them, or to the brand. */
+    /** A return, a move between the holder's own sites, or a shipment to a party that had the goods before the sender first got them, or to the brand. */
     static boolean goesBack(ProcessStep one, ItemContext item) {
         return one.is(Act.RETURN)
                 || one.to()
                         .filter(to -> to.isBrand()
+                                || to.id().equals(one.by().id())
                                 || item.steps().stream()
                                         .map(earlier -> earlier.by().id())
                                         .takeWhile(

@@ -77,7 +77,7 @@ class PumpRulesTest {
         pump.record("receive");
         pump.by = "shop";
         pump.record("receive");
-        for (String earlier : List.of("dealer", TestItem.BRAND)) {
+        for (String earlier : List.of("shop", "dealer", TestItem.BRAND)) {
             pump.to = earlier;
             assertThat(pump.check("ship")).isEmpty();
         }

@@ -31,7 +31,13 @@ record VerdictVariant(String key, String colour) {
     static final VerdictVariant EXPIRED = new VerdictVariant("MISMATCH.expired", "amber");
     static final VerdictVariant SHOWN_IN_PUBLIC = new VerdictVariant("REPEATED.public", "grey");
 
+    /** A hold comes before each calm answer, also that of a sold item. */
     static VerdictVariant of(Verdict verdict) {
+        VerdictVariant ofState = ofState(verdict);
+        return ofState.colour().equals("blue") && verdict.isSaid(VerdictRules.HELD) ? HELD : ofState;
+    }
+
+    private static VerdictVariant ofState(Verdict verdict) {
         String state = verdict.state().name();
         return switch (verdict.state()) {
             case STOLEN ->

@@ -261,6 +261,8 @@ public final class VerdictWording {
     private Object[] values() {
         if (variant.isAboutChecks()) {
             return repeated(verdict.standing());
+        } else if (variant.equals(VerdictVariant.HELD)) {
+            return new Object[] {verdict.brand()};
         }
         return switch (verdict.state()) {
             case SOLD ->

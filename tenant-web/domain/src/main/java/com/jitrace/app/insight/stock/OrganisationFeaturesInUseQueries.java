@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class OrganisationFeaturesInUseQueries {
     /**
-     * @param parts whether it has part numbers, bills of material, gates or suppliers
+     * @param parts whether it has part numbers, bills of material, gates, suppliers, or a hold, which is lifted on a page for parts
      * @param admits whether it is a partner that may admit partners, or could once
      * @param shop whether the person works at an open shop
      * @param orders whether an online shop has sent it orders
@@ -49,7 +49,8 @@ public class OrganisationFeaturesInUseQueries {
     }
 
     private static final String QUERY = """
-            SELECT EXISTS (SELECT 1 FROM part_number) OR EXISTS (SELECT 1 FROM bill_of_material) OR EXISTS (SELECT 1 FROM receiving_gate) OR ? AS parts,
+            SELECT EXISTS (SELECT 1 FROM part_number) OR EXISTS (SELECT 1 FROM bill_of_material) OR EXISTS (SELECT 1 FROM receiving_gate)
+            OR EXISTS (SELECT 1 FROM part_hold WHERE lifted_at = 0) OR ? AS parts,
             ? AS admits, EXISTS (SELECT 1 FROM site_staff WHERE account_id = ?) AS shop,
             COALESCE((SELECT zone FROM console_zone WHERE zone <> ''), 'UTC') AS zone, EXISTS (SELECT 1 FROM shop_order) AS orders, ? AS releases""";
 

@@ -74,6 +74,11 @@ public interface PartHoldRepository {
                 "placed_by = ? AND placed_at = ? AND reason = ?", hold.placedBy(), hold.placedAt(), hold.reason()));
     }
 
+    /** Also of a hold that was lifted. */
+    default PartHold.Target target(String id) {
+        return session().find(PartHold.class, id).target();
+    }
+
     /** Lifts those that were placed for a cause, and returns them. */
     default List<PartHold.Target> liftFor(String cause, long now) {
         List<PartHold.Target> held = targets(Sql.of("placed_by = ?", cause));

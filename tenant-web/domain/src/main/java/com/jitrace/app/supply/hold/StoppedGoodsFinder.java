@@ -25,6 +25,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,6 +132,23 @@ public class StoppedGoodsFinder implements StoppedGoods {
                 .forEach((last, expired) -> goods(expired.and(ItemSet.ofItems(items)))
                         .forEach(some -> found.add(MovementObstacle.of(MovementRefusalReason.EXPIRED, some, last)))));
         return found;
+    }
+
+    @Override
+    public Map<String, BitSet> apartFromRecalls(List<String> batches) {
+        Map<String, BitSet> stopped = new HashMap<>();
+        if (inForce().size() > 0 || recallCache.anyInForce(Set.of(), Set.of())) {
+            batches.stream()
+                    .flatMap(ref -> readModelQueries.batch(ref).stream())
+                    .flatMap(batch -> lostHeldOrBlocked(
+                            List.of(new BatchItems(batch.ref(), IndexRanges.of(0, batch.count() - 1))),
+                            Set.of(batch.productId()))
+                            .stream())
+                    .map(MovementObstacle::goods)
+                    .forEach(some -> stopped.computeIfAbsent(some.ref(), ref -> new BitSet())
+                            .set(some.first(), some.last() + 1));
+        }
+        return stopped;
     }
 
     private List<MovementObstacle> recalled(List<BatchItems> items) {

@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.hold.PartHoldRepository;
 import com.jitrace.app.supply.hold.StandardHoldReasons;
+import com.jitrace.app.supply.recall.RecallCoverage;
 import com.jitrace.app.supply.recall.RecallQueries;
 import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.supply.trace.WhereUsedFinder;
@@ -91,13 +92,7 @@ class FaultAffectedItemFinder {
 
     /** Those of the brands for which it works have no items here. */
     ItemSet ofRecalls(OrganisationId brand, Predicate<CertifiedRecall> wanted) {
-        ItemSet items = databases.inTransaction(
-                brand,
-                () -> recallQueries.coverages(wanted).stream()
-                        .flatMap(recall -> recall.items().entrySet().stream())
-                        .filter(batch -> readModelQueries.batch(batch.getKey()).isPresent())
-                        .map(batch -> ItemSet.of(batch.getKey(), batch.getValue()))
-                        .reduce(ItemSet.NONE, ItemSet::or));
+        ItemSet items = databases.inTransaction(brand, () -> ownItems(recallQueries.coverages(wanted)));
         return affected(
                 brand,
                 items,
@@ -106,6 +101,22 @@ class FaultAffectedItemFinder {
                         .map(CertifiedRecall::target)
                         .filter(one -> one.scope().equals("lot"))
                         .map(CertifiedRecall.Target::target));
+    }
+
+    /** The items of the recalls that were lifted in the block with this time. */
+    ItemSet ofLift(OrganisationId brand, long blockTime) {
+        return affected(
+                brand,
+                databases.inTransaction(brand, () -> ownItems(recallQueries.liftedCoverages(blockTime))),
+                Stream.of());
+    }
+
+    private ItemSet ownItems(List<RecallCoverage> recalls) {
+        return recalls.stream()
+                .flatMap(recall -> recall.items().entrySet().stream())
+                .filter(batch -> readModelQueries.batch(batch.getKey()).isPresent())
+                .map(batch -> ItemSet.of(batch.getKey(), batch.getValue()))
+                .reduce(ItemSet.NONE, ItemSet::or);
     }
 
     ItemSet ofHolds(OrganisationId brand, Function<PartHoldRepository, List<PartHold.Target>> which) {

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Tells the partners that hold, expect or have built in the goods of a supplier's notice, a critical own one, a hold or a recall. Each learns only its own items and the severity. */
+/** Tells the partners that hold, expect or have built in the goods of a supplier's notice, a critical own one, a hold or a recall, and of their end. Each learns only its own items and the severity. */
 @ApplicationScoped
 class HolderWarningListener implements DomainEventListener {
     private static final int RANGES_NAMED_MAX = 5;
@@ -60,7 +60,8 @@ class HolderWarningListener implements DomainEventListener {
                 QualityNoticeReceivedEvent.TYPE,
                 QualityNoticeChangedEvent.TYPE,
                 PartHoldChangedEvent.TYPE,
-                "entry.recall");
+                "entry.recall",
+                "entry.lift");
     }
 
     @Override
@@ -72,18 +73,25 @@ class HolderWarningListener implements DomainEventListener {
                 Optional.of(event.as(QualityNoticeChangedEvent.class))
                         .filter(one -> one.change() == QualityNoticeChangedEvent.Change.WRITTEN)
                         .ifPresent(one -> warnOfNotice(brand, one.notice(), event));
-            case PartHoldChangedEvent.TYPE ->
-                Optional.of(event.as(PartHoldChangedEvent.class))
-                        .filter(one -> !one.lifted())
-                        .ifPresent(one -> warn(
-                                brand,
-                                faultAffectedItemFinder.ofHolds(brand, holds -> holds.placedWith(one.hold())),
-                                "quality.held-inside",
-                                "",
-                                event));
+            case PartHoldChangedEvent.TYPE -> tellOfHold(brand, event.as(PartHoldChangedEvent.class), event);
+            case "entry.lift" ->
+                warn(
+                        brand,
+                        faultAffectedItemFinder.ofLift(
+                                brand, event.as(EntryCertifiedEvent.class).blockTime()),
+                        "quality.stop-ended",
+                        "",
+                        event);
             default -> warnOfRecalls(brand, event.as(EntryCertifiedEvent.class).blockTime(), event);
         }
         return Result.DONE;
+    }
+
+    private void tellOfHold(OrganisationId brand, PartHoldChangedEvent change, StoredEvent event) {
+        ItemSet goods = faultAffectedItemFinder.ofHolds(
+                brand,
+                holds -> change.lifted() ? List.of(holds.target(change.hold())) : holds.placedWith(change.hold()));
+        warn(brand, goods, change.lifted() ? "quality.stop-ended" : "quality.held-inside", "", event);
     }
 
     /** The entries of one block make one notification. */

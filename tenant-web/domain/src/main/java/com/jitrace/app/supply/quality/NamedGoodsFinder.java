@@ -61,7 +61,8 @@ class NamedGoodsFinder {
         Optional<TraceOrigin> origin = traceService.find(text);
         // a supplier has a party for each of its manufacturers, so only its records can tell whether a number is
         // ambiguous
-        if (origin.isEmpty() && makers.isEmpty() && !traceService.choices(text).isEmpty()) {
+        if (makers.isEmpty()
+                && !(origin.isEmpty() ? traceService.choices(text) : traceService.joinedLots(text)).isEmpty()) {
             return new Several();
         }
         return databases.inTransaction(self, () -> {

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.quality;
 
+import com.jitrace.app.goods.lot.LotNameLookup;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -44,15 +45,18 @@ public class QualityNoticeService {
     private final NamedGoodsFinder named;
     private final EventPublisher eventPublisher;
     private final QualityNoticeRepository qualityNoticeRepository;
+    private final LotNameLookup lotNameLookup;
 
     @Inject
     QualityNoticeService(
+            LotNameLookup lotNameLookup,
             UnitOfWork unitOfWork,
             OrganisationDirectory organisationDirectory,
             CodeBatchIssuerRepository codeBatchIssuerRepository,
             NamedGoodsFinder named,
             EventPublisher eventPublisher,
             QualityNoticeRepository qualityNoticeRepository) {
+        this.lotNameLookup = lotNameLookup;
         this.unitOfWork = unitOfWork;
         this.organisationDirectory = organisationDirectory;
         this.codeBatchIssuerRepository = codeBatchIssuerRepository;
@@ -99,9 +103,16 @@ public class QualityNoticeService {
         if (!customers.isEmpty() && shares.isEmpty()) {
             return new NotGiven("quality.unknown", "");
         }
+        // a lot that was chosen from several arrives as its id
+        String title = about.equals(found.goods().lot())
+                ? lotNameLookup
+                        .find(who.organisation(), about)
+                        .map(name -> name.substring(0, Math.min(name.length(), ABOUT_CHARACTERS_MAX)))
+                        .orElse(about)
+                : about;
         String id = unitOfWork.inDatabaseOf(who.organisation(), () -> {
             QualityNotice notice = new QualityNotice(
-                    unitOfWork.newId(), about, found.goods().lot(), finding, who.displayName(), unitOfWork.now());
+                    unitOfWork.newId(), title, found.goods().lot(), finding, who.displayName(), unitOfWork.now());
             return customers.isEmpty() ? keepOwn(notice, found.goods()) : keepGiven(notice.given(), shares, customers);
         });
 

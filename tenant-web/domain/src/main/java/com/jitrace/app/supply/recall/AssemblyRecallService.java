@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -74,7 +75,7 @@ public class AssemblyRecallService {
     public Asking ask(String of, RecallNotice notice) {
         return traceService
                 .find(of)
-                .map(origin -> ask(origin, notice, NONE))
+                .map(origin -> ask(origin, traceService.findLots(of), notice, NONE))
                 .orElseGet(() -> new NotAsked("recall.unknown-goods"));
     }
 
@@ -85,11 +86,24 @@ public class AssemblyRecallService {
 
     /** The same for goods that were already found. All requests and the occasion's writes are one transaction. */
     public Asking ask(TraceOrigin of, RecallNotice notice, Occasion occasion) {
+        List<TraceOrigin> lotNow = of.lot().isEmpty() ? List.of() : traceService.findLots(of.lot());
+        return ask(lotNow.isEmpty() ? of : lotNow.getFirst(), lotNow, notice, occasion);
+    }
+
+    /** @param lots that the goods consist of. If nothing contains their items, they are recalled as lots, which covers their later goods too. */
+    private Asking ask(TraceOrigin of, List<TraceOrigin> lots, RecallNotice notice, Occasion occasion) {
         List<TraceOrigin.Stretch> affected = traceService.findAffected(of);
         if (affected.isEmpty()) {
             return new NotAsked("recall.unknown-goods");
         }
-        List<RecallScope> scopes = scopes(affected);
+        boolean wholeLots = !lots.isEmpty()
+                && lots.stream().noneMatch(lot -> lot.lot().isEmpty())
+                && Set.copyOf(affected).equals(Set.copyOf(of.items()));
+        List<RecallScope> scopes = wholeLots
+                ? lots.stream()
+                        .<RecallScope>map(lot -> new RecallScope.OfLot(lot.lot()))
+                        .toList()
+                : scopes(affected);
         if (scopes.size() > REQUESTS_MAX) {
             return new NotAsked("recall.too-much");
         }

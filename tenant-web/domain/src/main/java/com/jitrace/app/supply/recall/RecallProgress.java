@@ -23,6 +23,11 @@ public record RecallProgress(
         BACK
     }
 
-    /** An answer, with the number of items that the holder had when it first answered. */
-    public record Reply(Answer answer, long items, long at) {}
+    /** An answer, with the most items that the holder had when it answered. */
+    public record Reply(Answer answer, long items, long at) {
+        /** How many of the items that the holder has now came after this answer, at least. */
+        public long unanswered(long itemsNow) {
+            return Math.max(0, itemsNow - items);
+        }
+    }
 }

@@ -73,11 +73,20 @@ public class RecallQueries {
 
     /** In a transaction on the brand's database. */
     public List<RecallCoverage> coverages(Predicate<CertifiedRecall> wanted) {
-        return readModelQueries.recallsInForce().stream()
-                .filter(wanted)
-                .collect(Collectors.groupingBy(CertifiedRecall::leafIndex))
-                .values()
-                .stream()
+        return coveragesOf(readModelQueries.recallsInForce().stream().filter(wanted));
+    }
+
+    /** Of the recalls that were lifted, wholly or in part, in the block with this time. */
+    public List<RecallCoverage> liftedCoverages(long blockTime) {
+        return coveragesOf(session
+                .createQuery("from CertifiedRecall r where r.liftedAt = :time", CertifiedRecall.class)
+                .setParameter("time", blockTime)
+                .list()
+                .stream());
+    }
+
+    private List<RecallCoverage> coveragesOf(Stream<CertifiedRecall> recalls) {
+        return recalls.collect(Collectors.groupingBy(CertifiedRecall::leafIndex)).values().stream()
                 .map(flags -> coverageOf(flags))
                 .toList();
     }

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.goods.lot.LotNameLookup;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -60,9 +61,11 @@ public class PartHoldService {
     private final GateForScanQueries gateForScanQueries;
     private final ReadModelQueries readModelQueries;
     private final PartQueries partQueries;
+    private final LotNameLookup lotNameLookup;
 
     @Inject
     PartHoldService(
+            LotNameLookup lotNameLookup,
             Databases databases,
             CurrentUser user,
             Clock clock,
@@ -74,6 +77,7 @@ public class PartHoldService {
             GateForScanQueries gateForScanQueries,
             ReadModelQueries readModelQueries,
             PartQueries partQueries) {
+        this.lotNameLookup = lotNameLookup;
         this.partQueries = partQueries;
         this.readModelQueries = readModelQueries;
         this.eventPublisher = eventPublisher;
@@ -188,6 +192,12 @@ public class PartHoldService {
             });
             return liftable.isPresent();
         });
+    }
+
+    /** The number and the product of a held lot; empty if it is another organisation's. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
+    public Optional<String> findLotName(String lot) {
+        return lotNameLookup.find(user.required().organisation(), lot);
     }
 
     /** The holds in force. */

@@ -92,19 +92,8 @@ public class TraceService {
     public List<LotChoice> choices(String typed) {
         SignedInUser who = user.required();
         List<NumberedLotFinder.Lot> lots = origins.ambiguousLots(who.organisation(), typed);
-        List<LotChoice> choices = new ArrayList<>();
-        for (NumberedLotFinder.Lot lot : lots) {
-            String product = productCatalogue
-                    .find(who.organisation(), lot.product())
-                    .map(Product::name)
-                    .or(() -> lot.items().refs().stream().findFirst().flatMap(productNameService::find))
-                    .orElse("");
-            choices.add(new LotChoice(
-                    lot.reference(),
-                    product,
-                    lot.maker().isEmpty() ? who.organisationName() : partyNameLookup.of(lot.maker()),
-                    lot.items().count()));
-        }
+        List<LotChoice> choices =
+                new ArrayList<>(lots.stream().map(lot -> choice(who, lot)).toList());
         if (!lots.isEmpty() && NumberedLotFinder.canBeJoined(lots)) {
             choices.add(new LotChoice(
                     NumberedLotFinder.ALL + typed.trim(),
@@ -113,6 +102,27 @@ public class TraceService {
                     choices.stream().mapToLong(LotChoice::items).sum()));
         }
         return choices;
+    }
+
+    /** The lots of several products that the trace of this number joins. A quality notice needs one of them, to cover its later goods too. */
+    public List<LotChoice> joinedLots(String typed) {
+        SignedInUser who = user.required();
+        return origins.joinedLots(who.organisation(), typed).stream()
+                .map(lot -> choice(who, lot))
+                .toList();
+    }
+
+    private LotChoice choice(SignedInUser who, NumberedLotFinder.Lot lot) {
+        String product = productCatalogue
+                .find(who.organisation(), lot.product())
+                .map(Product::name)
+                .or(() -> lot.items().refs().stream().findFirst().flatMap(productNameService::find))
+                .orElse("");
+        return new LotChoice(
+                lot.reference(),
+                product,
+                lot.maker().isEmpty() ? who.organisationName() : partyNameLookup.of(lot.maker()),
+                lot.items().count());
     }
 
     /** Everything that contains these goods, in numbers; the caller has checked that the organisation may see them. */

@@ -81,6 +81,13 @@ class TraceStartResolver {
         return NumberedLotFinder.areAmbiguous(lots) ? lots : List.of();
     }
 
+    /** The lots that a trace of this number joins, if one of them is on the chain and can still get more goods; otherwise none. */
+    List<NumberedLotFinder.Lot> joinedLots(OrganisationId self, String typed) {
+        String text = typed.trim().replaceFirst("^" + NumberedLotFinder.ALL, "");
+        List<NumberedLotFinder.Lot> lots = databases.inTransaction(self, () -> numberedLotFinder.find(text));
+        return lots.size() > 1 && lots.stream().anyMatch(lot -> !lot.id().isEmpty()) ? lots : List.of();
+    }
+
     private Optional<TraceOrigin> lotOrRange(String text) {
         List<NumberedLotFinder.Lot> lots = numberedLotFinder.find(text);
         return lots.isEmpty() ? all(text).or(() -> numbered(text)) : unambiguous(text, lots);

@@ -4,7 +4,6 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.hibernate.Session;
@@ -79,15 +78,19 @@ public class MovementStepQueries {
                 .list(session, Return.class);
     }
 
-    /** For each party that has had some of these items, the log index at which it first got one. */
-    public Map<String, Long> firstCustodyByParty(String ref, ItemStateRun.Span items) {
+    /** A party got these items. */
+    public record Custody(String author, int firstIndex, int lastIndex) {}
+
+    /** Each time that one of these parties got some of these items, oldest first. */
+    public List<Custody> custody(String ref, ItemStateRun.Span items, List<String> parties) {
         return Sql.of(
-                        "SELECT author, MIN(leaf_index) FROM rm_event WHERE ref = ? AND first_index <= ? AND last_index >= ?"
-                                + " AND act IN ('commission', 'release', 'receive') GROUP BY author",
+                        "SELECT author, first_index, last_index FROM rm_event WHERE ref = ? AND first_index <= ? AND last_index >= ?"
+                                + " AND act IN ('commission', 'release', 'receive') AND author IN (?) ORDER BY leaf_index",
                         ref,
                         items.last(),
-                        items.first())
-                .sums(session);
+                        items.first(),
+                        parties)
+                .list(session, Custody.class);
     }
 
     /** The indices of those items that a buyer has registered and not given up. */

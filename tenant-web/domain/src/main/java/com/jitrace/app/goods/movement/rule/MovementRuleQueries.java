@@ -8,8 +8,8 @@ import com.jitrace.app.sync.readmodel.MovementStepQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
 import org.hibernate.Session;
 
 /** Reads what the rules of a movement ask about products and the earlier way of goods. */
@@ -27,7 +27,7 @@ class MovementRuleQueries {
         this.movementStepQueries = movementStepQueries;
     }
 
-    /** Whether a shipment stays with its sender or goes back. Judged in the brand's read model, which has every step. */
+    /** Whether a shipment stays with its sender or takes each item back to an earlier holder. Judged in the brand's read model, which has every step. */
     boolean isBack(ItemRangeOrUnit goods, String sender, String addressee) {
         if (addressee.isEmpty()
                 || addressee.equals(sender)
@@ -37,9 +37,16 @@ class MovementRuleQueries {
                         .isPresent()) {
             return true;
         }
-        Map<String, Long> firstSteps = movementStepQueries.firstCustodyByParty(
-                goods.ref(), new ItemStateRun.Span(goods.first(), goods.last()));
-        return firstSteps.getOrDefault(addressee, Long.MAX_VALUE) < firstSteps.getOrDefault(sender, Long.MAX_VALUE);
+        BitSet hadBySender = new BitSet();
+        BitSet back = new BitSet();
+        for (MovementStepQueries.Custody got : movementStepQueries.custody(
+                goods.ref(), new ItemStateRun.Span(goods.first(), goods.last()), List.of(sender, addressee))) {
+            BitSet items = new BitSet();
+            items.set(got.firstIndex(), got.lastIndex() + 1);
+            items.andNot(hadBySender);
+            (got.author().equals(sender) ? hadBySender : back).or(items);
+        }
+        return back.nextClearBit(goods.first()) > goods.last();
     }
 
     List<String> withdrawnNames(Movement movement) {

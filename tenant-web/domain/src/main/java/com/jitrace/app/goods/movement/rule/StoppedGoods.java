@@ -3,7 +3,9 @@ package com.jitrace.app.goods.movement.rule;
 import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.chain.entry.BatchItems;
 import java.time.LocalDate;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -15,4 +17,7 @@ public interface StoppedGoods {
      * @param saleDay at the place of a sale; an expiry stops nothing else
      */
     List<MovementObstacle> among(List<BatchItems> items, Set<String> products, Optional<LocalDate> saleDay);
+
+    /** By batch, the items that are held, lost or stolen, or that contain a held or recalled part. A batch without any is left out. */
+    Map<String, BitSet> apartFromRecalls(List<String> batches);
 }

@@ -5,7 +5,7 @@ import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.insight.stock.GoodsRow;
 import com.jitrace.app.insight.stock.PrintedLotNumberLookup;
-import com.jitrace.app.insight.stock.RecalledCountService;
+import com.jitrace.app.insight.stock.StoppedCountService;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.sync.readmodel.GoodsSumKey;
@@ -22,7 +22,7 @@ import java.util.Set;
 @RequestScoped
 public class GoodsListWording {
     private final GoodsListQueries goodsListQueries;
-    private final RecalledCountService recalledCountService;
+    private final StoppedCountService stoppedCountService;
     private final GoodsNameQueries goodsNameQueries;
     private final PartyPlaceAndTimeWording partyPlaceAndTimeWording;
     private final PrintedLotNumberLookup printedLotNumberLookup;
@@ -30,13 +30,13 @@ public class GoodsListWording {
     @Inject
     GoodsListWording(
             GoodsListQueries goodsListQueries,
-            RecalledCountService recalledCountService,
+            StoppedCountService stoppedCountService,
             GoodsNameQueries goodsNameQueries,
             PartyPlaceAndTimeWording partyPlaceAndTimeWording,
             PrintedLotNumberLookup printedLotNumberLookup) {
         this.printedLotNumberLookup = printedLotNumberLookup;
         this.goodsListQueries = goodsListQueries;
-        this.recalledCountService = recalledCountService;
+        this.stoppedCountService = stoppedCountService;
         this.goodsNameQueries = goodsNameQueries;
         this.partyPlaceAndTimeWording = partyPlaceAndTimeWording;
     }
@@ -56,6 +56,7 @@ public class GoodsListWording {
             String state,
             String acts,
             long recalled,
+            long held,
             String units,
             List<String> lots,
             boolean hasItemsWithoutLot) {
@@ -89,7 +90,8 @@ public class GoodsListWording {
         List<GoodsSumKey> groups = rows.stream().map(GoodsRow::group).toList();
         Map<String, GoodsNameQueries.BatchProduct> products =
                 goodsNameQueries.products(groups.stream().map(GoodsSumKey::ref).toList());
-        Map<GoodsSumKey, Long> recalled = recalledCountService.among(groups, products);
+        Map<GoodsSumKey, Long> recalled = stoppedCountService.recalled(groups, products);
+        Map<GoodsSumKey, Long> held = stoppedCountService.held(groups, products);
         Map<GoodsSumKey, List<String>> units = goodsListQueries.arrivingIn(groups);
         Map<GoodsSumKey, Set<String>> lots = printedLotNumberLookup.among(groups, products);
         return rows.stream()
@@ -104,6 +106,7 @@ public class GoodsListWording {
                         state(row),
                         acts(row),
                         recalled.getOrDefault(row.group(), 0L),
+                        held.getOrDefault(row.group(), 0L),
                         Optional.ofNullable(units.get(row.group()))
                                 .map(labels -> partyPlaceAndTimeWording.some(labels.stream()
                                         .map(partyPlaceAndTimeWording::unit)

@@ -42,9 +42,12 @@ public class RecallAnswersPage {
                 .orElse("");
     }
 
-    /** HELD, BACK or NONE. */
+    /** HELD or BACK; NONE also if more items have come since the answer. */
     public String answered(RecallAnswerService.HolderQuestion question) {
-        return question.reply().map(reply -> reply.answer().name()).orElse("NONE");
+        return question.reply()
+                .filter(reply -> reply.unanswered(question.items()) == 0)
+                .map(reply -> reply.answer().name())
+                .orElse("NONE");
     }
 
     /** @param row the party, the recall and the answer */

@@ -95,9 +95,19 @@ public class RecallList {
         Stream<HolderLine> shipped =
                 recall.effect().expectedByPartners(goodsNameQueries.ownParties()).entrySet().stream()
                         .map(one -> line(one, "SHIPPED"));
-        return Stream.concat(items.entrySet().stream().map(one -> line(one, answer(recall, one.getKey()))), shipped)
+        return Stream.concat(
+                        items.entrySet().stream().flatMap(one -> lines(recall, one.getKey(), one.getValue())), shipped)
                 .sorted(Comparator.comparing(HolderLine::name))
                 .toList();
+    }
+
+    /** Items that came after the holder's answer have a line of their own. */
+    private Stream<HolderLine> lines(RecallProgress recall, String party, long items) {
+        long later = Optional.ofNullable(recall.answers().get(party))
+                .map(reply -> reply.unanswered(items))
+                .orElse(0L);
+        HolderLine answered = line(Map.entry(party, items - later), answer(recall, party));
+        return later == 0 ? Stream.of(answered) : Stream.of(answered, line(Map.entry(party, later), "NONE"));
     }
 
     private HolderLine line(Map.Entry<String, Long> items, String answer) {

@@ -62,6 +62,10 @@ public class PartHoldsBean {
         PartHold.Target target = hold.target();
         return target.scope().equals(PartHold.LOT)
                 ? consolePageContext.say("trace.lot")
+                        + partHoldService
+                                .findLotName(target.target())
+                                .map(" "::concat)
+                                .orElse("")
                 : target.first() == target.last()
                         ? sources.name(target.target() + "/" + target.first())
                         : new ItemNumberRange(target.target(), target.first(), target.last())

@@ -7,6 +7,7 @@ import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.custody.VisibleItemService;
 import com.jitrace.app.goods.delivery.DiscrepancySettlementService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -17,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Collects open problems of an item: a recall in the words for consumers, consumers' reports, and reports about its delivery. */
+/** Collects open problems of an item: a recall in the words for consumers, a hold, consumers' reports, and reports about its delivery. */
 @RequestScoped
 public class ItemWarningsView {
 
@@ -33,14 +34,17 @@ public class ItemWarningsView {
     private final DiscrepancySettlementService discrepancySettlementService;
     private final CurrentUser user;
     private final ConsolePageContext consolePageContext;
+    private final VisibleItemService visibleItemService;
 
     @Inject
     ItemWarningsView(
+            VisibleItemService visibleItemService,
             VerdictService verdictService,
             ProblemReportHandlingService problemReportHandlingService,
             DiscrepancySettlementService discrepancySettlementService,
             CurrentUser user,
             ConsolePageContext consolePageContext) {
+        this.visibleItemService = visibleItemService;
         this.verdictService = verdictService;
         this.problemReportHandlingService = problemReportHandlingService;
         this.discrepancySettlementService = discrepancySettlementService;
@@ -52,6 +56,9 @@ public class ItemWarningsView {
         List<Said> all = new ArrayList<>();
         if (recalled) {
             code.ifPresent(known -> all.add(recall(known)));
+        }
+        if (visibleItemService.isHeld(ref, index)) {
+            all.add(new Said(consolePageContext.say("item.held"), ""));
         }
         discrepancySettlementService.newest().stream()
                 .filter(line -> line.state().isOpen()

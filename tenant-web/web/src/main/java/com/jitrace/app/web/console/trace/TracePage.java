@@ -125,7 +125,9 @@ public class TracePage {
     /** The lots among which to choose, if the number fits several. */
     public List<LotChoice> choices() {
         if (choices == null) {
-            choices = isAsked() && trace().isEmpty() ? traceService.choices(of()) : List.of();
+            choices = !isAsked()
+                    ? List.of()
+                    : trace().isEmpty() ? traceService.choices(of()) : traceService.joinedLots(of());
         }
         return choices;
     }

@@ -262,7 +262,13 @@ final class Books {
                                 .toList(),
                         List.of());
             case RECALL_CASE -> stop(step, List.of(), items(item -> item.wasPacked));
-            case RECALL_CONTENTS -> withContainers(step, numbered(step.number()));
+            case RECALL_CONTENTS -> {
+                List<ModelItem> named = numbered(step.number());
+                // own goods are built into nothing, so their lots are recalled as such
+                yield named.stream().allMatch(item -> item.kind().isOwn())
+                        ? stop(step, named.stream().map(ModelItem::lot).toList(), List.of())
+                        : withContainers(step, named);
+            }
             case RECALL_HEAT ->
                 withContainers(
                         step, items(item -> item.lot().equals(goods.getFirst().lot())));

@@ -43,8 +43,9 @@ record MovementDoors(Life life, Step step, Errand errand) {
             case EPCIS -> {
                 Body event = told.event(time());
                 capture(errand, sender, event);
-                life.correction = later -> capture(
-                        later, sender, event.and("errorDeclaration", Body.of("declarationTime", now().toString())));
+                // a refused event leaves the record before it as the last one
+                errand.then(() -> life.correction = later -> capture(
+                        later, sender, event.and("errorDeclaration", Body.of("declarationTime", now().toString()))));
             }
         }
     }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.insight.search.SearchMatch;
 import com.jitrace.app.insight.search.SearchQueries;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.trace.LotChoice;
+import com.jitrace.app.supply.trace.TraceService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.rest.TestSupply;
 import com.jitrace.app.web.testing.Batch;
@@ -86,6 +88,48 @@ class SharedLotNumbersIT {
         assertThat(chargers.verdict(0).toString()).doesNotContain("status.held");
         BRAND.user.post("holds", hold("all:" + number)).expect(200);
         assertThat(chargers.verdict(0).toString()).contains("status.held");
+    }
+
+    @Test
+    void aNoticeNamesOneProductsLotAndItsRecallCoversLaterGoods() {
+        Batch chargers = BRAND.issued(BRAND.product("Charger"), 3);
+        Batch cables = BRAND.issued(BRAND.product("Cable"), 1);
+        String own = "L" + chargers.ref();
+        BRAND.user.record("releases", chargers.items(0, 0).and("lot", own));
+        BRAND.user.record("releases", cables.all().and("lot", own));
+        Body fault = Body.of("remedy", "Replace").and("severity", "MAJOR").and("words", "Cracks");
+
+        assertThat(BRAND.admin.post("quality-notices", fault.and("of", own)).faults())
+                .containsExactly("quality.several-lots");
+        LotChoice chosen =
+                BRAND
+                        .organisation
+                        .as(
+                                Role.BRAND_USER,
+                                () -> APPLICATION.the(TraceService.class).joinedLots(own))
+                        .stream()
+                        .filter(lot -> lot.product().equals("Charger"))
+                        .findFirst()
+                        .orElseThrow();
+        String notice = "quality-notices/"
+                + BRAND.admin
+                        .post("quality-notices", fault.and("of", chosen.of()))
+                        .expect(201)
+                        .object()
+                        .getString("id");
+        assertThat(BRAND.admin.read(notice).getString("of")).isEqualTo(own + " · Charger");
+        BRAND.user.record("releases", chargers.items(1, 1).and("lot", own));
+        BRAND.admin
+                .post(notice + "/recalls", Body.of("reason", "Cracks").and("remedy", "Return it"))
+                .object()
+                .getJsonArray("approvals")
+                .getValuesAs(JsonString::getString)
+                .forEach(BRAND::approve);
+
+        assertThat(List.of(chargers.state(0), chargers.state(1), cables.state(0)))
+                .containsExactly("RECALLED", "RECALLED", "OPEN");
+        assertThat(chargers.verdict(0).getJsonObject("recall").getString("scope"))
+                .isEqualTo("lot");
     }
 
     private static Body hold(String lot) {

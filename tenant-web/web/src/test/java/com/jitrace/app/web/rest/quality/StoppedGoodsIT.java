@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.channel.detection.ShipmentAlertListener;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.consumer.verification.VerdictWording;
+import com.jitrace.app.goods.custody.VisibleItemService;
 import com.jitrace.app.goods.lot.LotRepository;
+import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.text.Language;
@@ -19,6 +21,7 @@ import com.jitrace.app.web.testing.TestPartner;
 import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +63,48 @@ class StoppedGoodsIT {
     }
 
     @Test
+    void oneItemThatCameFromAPartnerDoesNotTakeOtherHeldItemsThere() {
+        BRAND.admin.post("partners/" + KIOSK.party + "/addressees", Body.of("parties", List.of(SHOP.party)));
+        BRAND.admin.post("partners/" + SHOP.party + "/addressees", Body.of("parties", List.of(KIOSK.party)));
+        KIOSK.holds(juice.items(0, 0));
+        KIOSK.distributor.record("shipments", shipment(0, SHOP.party));
+        SHOP.distributor.record("receipts", item(0));
+        SHOP.holds(juice.items(1, 1));
+        hold(juice.items(0, 1));
+
+        Body both = juice.items(0, 1).in(TestPartner.REGION).and("to", KIOSK.party);
+        assertThat(SHOP.distributor.post("shipments", both).faults()).containsExactly("capture.on-hold");
+        SHOP.distributor.record("shipments", shipment(0, KIOSK.party));
+    }
+
+    @Test
+    void aHolderSeesWhichItemsAreHeldAndHearsWhenAHoldOrRecallEnds() {
+        SHOP.holds(juice.items(0, 2));
+        String hold = hold(juice.items(1, 1));
+        assertThat(heldAtShop()).containsExactly(false, true, false);
+
+        BRAND.admin.post("holds/" + hold + "/lifts", Body.EMPTY).expect(204);
+        BRAND.approved("recalls", juice.items(2, 2).and("reason", "Glass").and("remedy", "Return it"));
+        BRAND.approved("recalls/lifts", juice.items(2, 2));
+        APPLICATION.settle();
+
+        assertThat(heldAtShop()).containsOnly(false);
+        assertThat(SHOP.distributor.list("notices"))
+                .filteredOn(notice -> notice.getString("kind").equals("quality.stop-ended"))
+                .map(notice -> notice.getString("argument").replaceFirst(".* · ", ""))
+                .contains(juice.ref() + " 2", juice.ref() + " 3");
+    }
+
+    private List<Boolean> heldAtShop() {
+        return SHOP.organisation.as(
+                Role.DISTRIBUTOR,
+                () -> IntStream.range(0, 3)
+                        .mapToObj(index ->
+                                APPLICATION.the(VisibleItemService.class).isHeld(juice.ref(), index))
+                        .toList());
+    }
+
+    @Test
     void aHoldOfALotStopsItsItemsAlsoInACase() {
         BRAND.user.record("lots/assignments", juice.items(0, 1).and("lot", juice.ref()));
         String unit = BRAND.user.record("packings", juice.items(1, 2)).getString("unit");
@@ -83,11 +128,11 @@ class StoppedGoodsIT {
             assertThat(verdict.getString("assessment")).isEqualTo("WARNING");
             assertThat(verdict.toString()).contains("status.held").doesNotContain("Glass");
         });
-        assertThat(juice.verdict(0).getString("headline")).endsWith(" is checking this item.");
-        assertThat(new VerdictWording(
-                                APPLICATION.the(VerdictService.class).verify(juice.code(1)), Texts.in(Language.ENGLISH))
-                        .notes())
-                .anyMatch(note -> note.contains("is checking this item"));
+        assertThat(List.of(juice.code(0), juice.code(1)))
+                .map(code -> new VerdictWording(
+                                APPLICATION.the(VerdictService.class).verify(code), Texts.in(Language.ENGLISH))
+                        .headline())
+                .containsOnly(BRAND.organisation.name() + " is checking this item.");
         assertThat(List.of(juice.state(0), juice.state(1))).containsExactly("OPEN", "SOLD");
         assertThat(juice.verdict(2).getString("assessment")).isEqualTo("CLEAR");
         BRAND.user.record("returns", item(1));

@@ -1,5 +1,6 @@
 package com.jitrace.app.insight.stock;
 
+import com.jitrace.app.goods.movement.rule.StoppedGoods;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -14,23 +15,27 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Counts the recalled items in the rows of a list. It reads the brand's read model, because only the brand sees every lot. */
+/** Counts the stopped items in the rows of a list. It reads the brand's read model, because only the brand sees every lot. */
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
-public class RecalledCountService {
+public class StoppedCountService {
     private final Databases databases;
     private final CurrentUser user;
     private final RecalledItemQueries recalledItemQueries;
     private final ItemRunRepository itemRunRepository;
+    private final StoppedGoods stoppedGoods;
 
     @Inject
-    RecalledCountService(
+    StoppedCountService(
+            StoppedGoods stoppedGoods,
             Databases databases,
             CurrentUser user,
             RecalledItemQueries recalledItemQueries,
             ItemRunRepository itemRunRepository) {
+        this.stoppedGoods = stoppedGoods;
         this.databases = databases;
         this.user = user;
         this.recalledItemQueries = recalledItemQueries;
@@ -42,15 +47,28 @@ public class RecalledCountService {
      *
      * @param products of the groups' batches
      */
-    public Map<GoodsSumKey, Long> among(List<GoodsSumKey> groups, Map<String, GoodsNameQueries.BatchProduct> products) {
-        Map<String, BitSet> recalled = new HashMap<>();
+    public Map<GoodsSumKey, Long> recalled(
+            List<GoodsSumKey> groups, Map<String, GoodsNameQueries.BatchProduct> products) {
+        return among(groups, products, recalledItemQueries::of);
+    }
+
+    /** The same for items that are held, lost or stolen, or that contain a held or recalled part. */
+    public Map<GoodsSumKey, Long> held(List<GoodsSumKey> groups, Map<String, GoodsNameQueries.BatchProduct> products) {
+        return among(groups, products, stoppedGoods::apartFromRecalls);
+    }
+
+    /** @param ofBatches finds the items in the brand's database */
+    private Map<GoodsSumKey, Long> among(
+            List<GoodsSumKey> groups,
+            Map<String, GoodsNameQueries.BatchProduct> products,
+            Function<List<String>, Map<String, BitSet>> ofBatches) {
+        Map<String, BitSet> stopped = new HashMap<>();
         products.entrySet().stream()
                 .collect(Collectors.groupingBy(
                         one -> one.getValue().brand(), Collectors.mapping(Map.Entry::getKey, Collectors.toList())))
-                .forEach((brand, refs) ->
-                        recalled.putAll(databases.inTransaction(brand, () -> recalledItemQueries.of(refs))));
+                .forEach((brand, refs) -> stopped.putAll(databases.inTransaction(brand, () -> ofBatches.apply(refs))));
         List<GoodsSumKey> touched = groups.stream()
-                .filter(group -> group.status().equals(ItemState.RELEASED) && recalled.containsKey(group.ref()))
+                .filter(group -> group.status().equals(ItemState.RELEASED) && stopped.containsKey(group.ref()))
                 .toList();
         return touched.isEmpty()
                 ? Map.of()
@@ -59,13 +77,13 @@ public class RecalledCountService {
                         () -> touched.stream()
                                 .collect(Collectors.toMap(
                                         group -> group,
-                                        group -> count(group, recalled.getOrDefault(group.ref(), new BitSet())))));
+                                        group -> count(group, stopped.getOrDefault(group.ref(), new BitSet())))));
     }
 
-    private long count(GoodsSumKey group, BitSet recalled) {
+    private long count(GoodsSumKey group, BitSet stopped) {
         return itemRunRepository.of(group).stream()
                 .mapToLong(row ->
-                        recalled.get(row.run().first(), row.run().last() + 1).cardinality())
+                        stopped.get(row.run().first(), row.run().last() + 1).cardinality())
                 .sum();
     }
 }
