@@ -49,10 +49,10 @@ class WarningsEverywhereIT {
 
     private record Card(String state, String colour, String headline, String text) {
         static Card in(String html) {
-            Element card = Jsoup.parse(html).expectFirst(".verdict");
+            Element card = Jsoup.parse(html).expectFirst("[data-state]");
             return new Card(
                     card.attr("data-state"),
-                    card.className().replace("verdict ", ""),
+                    card.expectFirst(".verdict").className().replace("verdict ", ""),
                     card.select("h1").text(),
                     card.text());
         }

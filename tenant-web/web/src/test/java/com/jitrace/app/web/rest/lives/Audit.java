@@ -146,7 +146,7 @@ final class Audit {
                 .get("/c/" + life.code(item))
                 .expect(200)
                 .text());
-        Element card = page.expectFirst(".verdict");
+        Element card = page.expectFirst("[data-testid=verdict]");
         boolean warns =
                 !card.select(".red, .amber").isEmpty() || CALM_WARNINGS.stream().anyMatch(page.text()::contains);
         return new Comparison(
