@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("deep-app")
 @Tag("always")
 class LivesOfGoodsIT {
-    static final long SEED = 21;
+    static final long SEED = 17;
     static final int STORIES_PER_COMPANY = 25;
     private static final int COMPANIES = TestSize.of("lives.companies", 40, 8, 1);
 
