@@ -184,7 +184,7 @@ class EveryPageIT {
 
         while (!open.isEmpty()) {
             String address = open.remove();
-            String kind = address.replaceAll("/console/|\\.xhtml|=[^&]*", "").replaceAll("[?&]", "-");
+            String kind = address.replaceAll("/console/|\\.xhtml|=[^&]*|#.*", "").replaceAll("[?&]", "-");
             if (seen.add((ALL || List.of("home", "quality").contains(kind) ? role : "") + kind)) {
                 visit(role, page, address, kind);
                 reached.add(URI.create(page.url()).getPath().replace("/console/", ""));
@@ -197,8 +197,9 @@ class EveryPageIT {
         boolean examined = TestSize.isChosen(3, visits++);
         for (String language : chosen("en", "zh-CN")) {
             for (String theme : chosen("light", "dark")) {
-                assertThat(page.navigate(site.url() + address + (address.contains("?") ? "&" : "?") + "lang=" + language
-                                        + "&theme=" + theme)
+                String query = (address.contains("?") ? "&" : "?") + "lang=" + language + "&theme=" + theme;
+                // the secret of a link stays last
+                assertThat(page.navigate(site.url() + address.replaceFirst("(?=#)|$", query))
                                 .status())
                         .as(role + " " + address)
                         .isEqualTo(200);
