@@ -184,7 +184,8 @@ class EveryPageIT {
 
         while (!open.isEmpty()) {
             String address = open.remove();
-            String kind = address.replaceAll("/console/|\\.xhtml|=[^&]*|#.*", "").replaceAll("[?&]", "-");
+            String kind =
+                    address.replaceAll("/console/|\\.xhtml|=[^&]*|#.*", "").replaceAll("[?&]", "-");
             if (seen.add((ALL || List.of("home", "quality").contains(kind) ? role : "") + kind)) {
                 visit(role, page, address, kind);
                 reached.add(URI.create(page.url()).getPath().replace("/console/", ""));

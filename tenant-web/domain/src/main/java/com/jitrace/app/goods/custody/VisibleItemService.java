@@ -2,7 +2,6 @@ package com.jitrace.app.goods.custody;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.movement.rule.StoppedGoods;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -12,7 +11,6 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.List;
 import java.util.Optional;
 
 /** Finds an item by its printed code. Items that this organisation may not see give the same empty answer as codes that do not exist. */
@@ -26,16 +24,9 @@ public class VisibleItemService {
     @Inject
     private RecalledGoodsService recalledGoodsService;
 
-    private final StoppedGoods stoppedGoods;
-
     @Inject
     VisibleItemService(
-            StoppedGoods stoppedGoods,
-            Databases databases,
-            CodeLookup codeLookup,
-            ReadModelQueries readModelQueries,
-            CurrentUser user) {
-        this.stoppedGoods = stoppedGoods;
+            Databases databases, CodeLookup codeLookup, ReadModelQueries readModelQueries, CurrentUser user) {
         this.databases = databases;
         this.codeLookup = codeLookup;
         this.readModelQueries = readModelQueries;
@@ -60,18 +51,6 @@ public class VisibleItemService {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public Optional<VisibleItem> find(String ref, int index) {
         return known(ref, index);
-    }
-
-    /** Whether a visible item is held, lost or stolen, or contains a held or recalled part. */
-    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
-    public boolean isHeld(String ref, int index) {
-        return known(ref, index)
-                .flatMap(visible -> codeLookup.findBatch(ref))
-                .map(batch -> databases
-                        .inTransaction(batch.brand(), () -> stoppedGoods.apartFromRecalls(List.of(batch.ref())))
-                        .get(batch.ref()))
-                .filter(items -> items.get(index))
-                .isPresent();
     }
 
     private Optional<VisibleItem> known(String ref, int index) {

@@ -1,5 +1,7 @@
 package com.jitrace.app.insight.stock;
 
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.custody.VisibleItemService;
 import com.jitrace.app.goods.movement.rule.StoppedGoods;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -27,15 +29,21 @@ public class StoppedCountService {
     private final RecalledItemQueries recalledItemQueries;
     private final ItemRunRepository itemRunRepository;
     private final StoppedGoods stoppedGoods;
+    private final VisibleItemService visibleItemService;
+    private final CodeLookup codeLookup;
 
     @Inject
     StoppedCountService(
+            VisibleItemService visibleItemService,
+            CodeLookup codeLookup,
             StoppedGoods stoppedGoods,
             Databases databases,
             CurrentUser user,
             RecalledItemQueries recalledItemQueries,
             ItemRunRepository itemRunRepository) {
         this.stoppedGoods = stoppedGoods;
+        this.visibleItemService = visibleItemService;
+        this.codeLookup = codeLookup;
         this.databases = databases;
         this.user = user;
         this.recalledItemQueries = recalledItemQueries;
@@ -55,6 +63,18 @@ public class StoppedCountService {
     /** The same for items that are held, lost or stolen, or that contain a held or recalled part. */
     public Map<GoodsSumKey, Long> held(List<GoodsSumKey> groups, Map<String, GoodsNameQueries.BatchProduct> products) {
         return among(groups, products, stoppedGoods::apartFromRecalls);
+    }
+
+    /** Whether one item would count as {@link #held}; false if this organisation may not see it. */
+    public boolean isHeld(String ref, int index) {
+        return visibleItemService
+                .find(ref, index)
+                .flatMap(visible -> codeLookup.findBatch(ref))
+                .map(batch -> databases
+                        .inTransaction(batch.brand(), () -> stoppedGoods.apartFromRecalls(List.of(batch.ref())))
+                        .get(batch.ref()))
+                .filter(items -> items.get(index))
+                .isPresent();
     }
 
     /** @param ofBatches finds the items in the brand's database */

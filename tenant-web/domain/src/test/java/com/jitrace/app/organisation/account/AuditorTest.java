@@ -66,6 +66,8 @@ class AuditorTest {
                         "underWay",
                         "unit",
                         "discrepancies",
+                        "findLotName",
+                        "joinedLots",
                         "readBack",
                         "readEnd",
                         "readForward",

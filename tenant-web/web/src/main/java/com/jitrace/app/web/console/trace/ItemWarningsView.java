@@ -7,8 +7,8 @@ import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.custody.VisibleItemService;
 import com.jitrace.app.goods.delivery.DiscrepancySettlementService;
+import com.jitrace.app.insight.stock.StoppedCountService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -34,17 +34,17 @@ public class ItemWarningsView {
     private final DiscrepancySettlementService discrepancySettlementService;
     private final CurrentUser user;
     private final ConsolePageContext consolePageContext;
-    private final VisibleItemService visibleItemService;
+    private final StoppedCountService stoppedCountService;
 
     @Inject
     ItemWarningsView(
-            VisibleItemService visibleItemService,
+            StoppedCountService stoppedCountService,
             VerdictService verdictService,
             ProblemReportHandlingService problemReportHandlingService,
             DiscrepancySettlementService discrepancySettlementService,
             CurrentUser user,
             ConsolePageContext consolePageContext) {
-        this.visibleItemService = visibleItemService;
+        this.stoppedCountService = stoppedCountService;
         this.verdictService = verdictService;
         this.problemReportHandlingService = problemReportHandlingService;
         this.discrepancySettlementService = discrepancySettlementService;
@@ -57,7 +57,7 @@ public class ItemWarningsView {
         if (recalled) {
             code.ifPresent(known -> all.add(recall(known)));
         }
-        if (visibleItemService.isHeld(ref, index)) {
+        if (stoppedCountService.isHeld(ref, index)) {
             all.add(new Said(consolePageContext.say("item.held"), ""));
         }
         discrepancySettlementService.newest().stream()

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.channel.detection.ShipmentAlertListener;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.consumer.verification.VerdictWording;
-import com.jitrace.app.goods.custody.VisibleItemService;
 import com.jitrace.app.goods.lot.LotRepository;
+import com.jitrace.app.insight.stock.StoppedCountService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.testing.TestApplication;
@@ -100,7 +100,7 @@ class StoppedGoodsIT {
                 Role.DISTRIBUTOR,
                 () -> IntStream.range(0, 3)
                         .mapToObj(index ->
-                                APPLICATION.the(VisibleItemService.class).isHeld(juice.ref(), index))
+                                APPLICATION.the(StoppedCountService.class).isHeld(juice.ref(), index))
                         .toList());
     }
 
