@@ -6,14 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.jitrace.chain.merkle.Hash;
 import com.jitrace.launcher.database.DatabaseAdminAccess;
 import com.jitrace.launcher.database.EmbeddedDatabase;
 import com.jitrace.launcher.database.JdbcStatements;
 import com.jitrace.launcher.database.RunningDatabase;
 import com.jitrace.launcher.home.DataFolder;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -24,9 +22,8 @@ import java.util.stream.Stream;
 
 /** The things that release a257c130 stored under the names of other things: opened items, refill alerts, a chat and a hidden code's design. */
 record ReleasedNames(JsonObject owners) {
-    /** The sheet of the product with own fields, without those that are not shown. */
-    private static final String PUBLIC_SHEET =
-            "{\"attributes\":{\"x.serve-at\":\"8\"},\"description\":\"\",\"name\":\"Crémant du Moulin Rosé\"}";
+    /** Of the product with own fields, without those that are not shown. Its salt follows from the brand's key in the data. */
+    private static final String PUBLIC_SHEET_HASH = "4bafcfbd6bc100f3786c539f18588ef4350ff5dcb010bd7165fd23081034ac5d";
 
     /** Changes the recorded answers, also those about the owners' items, as the changelog's upgrade steps say. */
     void renameIn(JsonObject contents) {
@@ -50,9 +47,7 @@ record ReleasedNames(JsonObject owners) {
                 .map(JsonElement::getAsJsonObject)
                 .filter(product ->
                         text(product, "id").equals(text(owners.getAsJsonObject("fieldsNotShown"), "product")))
-                .forEach(product -> product.addProperty(
-                        "sheetHash",
-                        Hash.over(PUBLIC_SHEET.getBytes(StandardCharsets.UTF_8)).hex()));
+                .forEach(product -> product.addProperty("sheetHash", PUBLIC_SHEET_HASH));
     }
 
     /** The upgrade publishes a fifth version, whose commitment has a random salt. */
