@@ -52,7 +52,7 @@ class ItemPageTest {
         assertSays(
                 VerdictState.REPEATED,
                 "This code may be a copy. Do not buy it before Helan Estate has answered you.",
-                "此码可能已被复制。Helan Estate答复前，请勿购买。");
+                "此码可能已被复制。请先咨询Helan Estate，暂勿购买。");
         assertSays(
                 VerdictState.RETIRED,
                 "Helan Estate no longer uses this service. We can no longer check it, which says nothing against the item.",
