@@ -152,8 +152,8 @@ class FileValuesIT {
                         .text())
                 .contains("\"good\":1", "table.untimed", "table.no-such-lot");
         assertThat(faults("ship&column=at:Belegdatum", "code,to,Belegdatum", row + "01.01.2020"))
-                .containsExactly("2 TIME_WINDOW");
-        assertThat(faults("ship", "code,客户,单据日期", row + "2020-01-01")).containsExactly("2 TIME_WINDOW");
+                .containsExactly("2 TIME_ZONE");
+        assertThat(faults("ship", "code,客户,单据日期", row + "2020-01-01")).containsExactly("2 TIME_ZONE");
         assertThat(faults("ship", "code,to,批次", row + "L2")).containsExactly("2 OTHER_LOT");
         assertThat(faults("ship", "code,经销商,客户", row + "张三")).isEmpty();
     }

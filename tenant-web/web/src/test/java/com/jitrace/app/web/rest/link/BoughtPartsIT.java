@@ -115,7 +115,7 @@ class BoughtPartsIT {
         SupplyLine.notice(BEARINGS.admin, bearings.code(0), "CRITICAL");
         TestApplication.running().settleAndPublish();
         assertThat(pumps.verdict(0).toString())
-                .contains("A supplier has reported a possible fault", "\"suppliersNotice\":true", "status.part-held");
+                .contains("A supplier reports a possible fault", "\"suppliersNotice\":true", "status.part-held");
 
         ItemNumberRange motor =
                 ItemNumberRange.read(toPumps.standIn(motors.code(0))).orElseThrow();
