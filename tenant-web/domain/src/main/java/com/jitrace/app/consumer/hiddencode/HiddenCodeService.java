@@ -54,7 +54,9 @@ public class HiddenCodeService {
         }
         if (item.verdict().standing().seal().watched()) {
             firstOwnerClaimService.noteIfUnreleased(item, hiddenCode);
-            unsealing.record(item, location, visit);
+            if (!unsealing.record(item, location, visit)) {
+                return new Accepted(Optional.empty());
+            }
         }
         return new Accepted(vouchers.give(item));
     }

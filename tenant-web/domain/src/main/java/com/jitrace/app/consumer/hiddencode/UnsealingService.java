@@ -59,8 +59,12 @@ class UnsealingService {
         this.eventPublisher = eventPublisher;
     }
 
-    /** Only the first use of the hidden code is recorded. It also counts as a check at its place, by which diverted goods are found. */
-    void record(OwnableItem item, CheckLocation location, CheckVisitorData visit) {
+    /**
+     * Only the first use of the hidden code is recorded. It also counts as a check at its place, by which diverted goods are found.
+     *
+     * @return false if another request has opened the item since its verdict was read
+     */
+    boolean record(OwnableItem item, CheckLocation location, CheckVisitorData visit) {
         countIfUsedAgain(item, location, visit);
         Verdict.Standing standing = item.verdict().standing();
         if (standing.seal().isIntact()
@@ -75,11 +79,13 @@ class UnsealingService {
                     day,
                     area,
                     ItemUnsealing.hashOf(visit.browserSecret(), item.verdict().code()));
-            if (databases.inTransaction(
+            if (!databases.inTransaction(
                     item.issued().brand(), () -> add(item, first, way.withPartner() ? way.holder() : ""))) {
-                checkCountWorker.count(item.checked(), visit, location);
+                return false;
             }
+            checkCountWorker.count(item.checked(), visit, location);
         }
+        return true;
     }
 
     private boolean add(OwnableItem item, ItemUnsealing first, String partner) {
