@@ -18,22 +18,7 @@
 .button.own{background:${look.accent().hex()};color:${look.accent().ink()};}</style>
 </head>
 <body>
-<header class="band">
-  <div class="top">
-    @if(!page.logo().isEmpty())<img class="logo" src="${page.logo()}" alt="" data-testid="logo" />@endif
-    <p class="brand" data-testid="brand">${page.brandName()}</p>
-    @template.languages(text, page::inLanguage)
-  </div>
-  @if(page.isKnown())
-    <div class="top item">
-      @if(!page.pictures().isEmpty())<img src="${page.pictures().getFirst().small()}" alt="" data-testid="product-picture" />@endif
-      <div>
-        <p class="product" lang="${page.productSection().language()}" data-testid="product-name"><bdi>${page.title()}</bdi></p>
-        <p data-testid="product-facts">${page.subtitle()}</p>
-      </div>
-    </div>
-  @endif
-</header>
+@template.band(text, page.band(), page::inLanguage)
 ${content}
 @template.footer(text, legal, parts)
 </body>

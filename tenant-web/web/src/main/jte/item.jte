@@ -1,11 +1,15 @@
 @param com.jitrace.app.web.publicpage.ItemPage page
 @param com.jitrace.app.web.template.TemplateContext parts
 @param com.jitrace.app.web.template.LegalLinks legal
+@param String ownReport = ""
 !{var text = page.text();}
 !{var inside = page.detailsSection().inside();}
 @template.branded(page = page, parts = parts, legal = legal, title = page.label(), content = @`
 <main class="wide">
   @template.verdict(page, parts)
+  @if(!ownReport.isEmpty())
+    <section class="card actions"><p><a href="${ownReport}" data-testid="own-report">${text.say("report.yours")}</a></p></section>
+  @endif
   @template.owning(page, parts)
   @template.journey(page, parts.showsMaps())
   @if(page.isKnown())

@@ -17,7 +17,7 @@
       <p>${text.say("owning.found")}</p>
     @endif
     @if(owning.hasHiddenCode())
-      <p><a href="${owning.link("claim")}" data-testid="bought-new">${text.say("owning.bought-new")}</a></p>
+      <p><a href="${owning.claimLink()}" data-testid="bought-new">${text.say("owning.bought-new")}</a></p>
     @endif
     @for(var offer : page.productSection().ownersOffer())
       <p><a href="${page.sealSection().address()}" data-testid="to-voucher">${text.say(offer.collected() ? "voucher.again" : "voucher.get")}</a></p>

@@ -3,6 +3,7 @@
 @param com.jitrace.app.web.template.LegalLinks legal
 @param com.jitrace.app.web.template.TemplateContext parts
 <!DOCTYPE html>
+!{var band = pages.isEmpty() ? com.jitrace.app.web.publicpage.PageBand.PLAIN : pages.getFirst().band();}
 <html lang="${text.language().tag()}" dir="${text.language().direction()}">
 <head>
 <meta charset="utf-8" />
@@ -13,20 +14,23 @@
 <meta name="color-scheme" content="light dark" />
 <link rel="stylesheet" href="/static/public.css" />
 <link rel="stylesheet" href="/static/passport.css" />
+<style nonce="${parts.nonce()}">.band{background:${band.look().colour().hex()};color:${band.look().colour().ink()};}</style>
 </head>
 <body>
-<header class="top">
-  <p class="brand">${pages.isEmpty() ? "JiTrace" : pages.getFirst().passport().brandName()}</p>
-  @template.languages(text = text, address = tag -> "?lang=" + tag + (pages.isEmpty() ? "" : pages.getFirst().sameTime()))
-</header>
+@template.band(text, band, tag -> "?lang=" + tag + (pages.isEmpty() ? "" : pages.getFirst().sameTime()))
 <main class="passport">
   @if(pages.isEmpty())
     <section class="verdict grey"><h1>${text.say("passport.none")}</h1><p class="advice">${text.say("passport.none-text")}</p></section>
   @endif
   @for(var page : pages)
+    @for(var card : page.warning())
+      <section class="verdict ${card.colour()}" data-testid="warning">
+        <p class="label">@template.icon(card.symbol())${card.headline()}</p>
+        <p class="advice">${card.advice()}</p>
+      </section>
+    @endfor
     <section class="card">
-      <p class="soft">${page.title()}</p>
-      <h1>${page.passport().subject().productName()}</h1>
+      <h1>${page.title()}</h1>
       <p>${page.about()}</p>
       <p class="soft">${text.say("passport.stated", page.passport().brandName(), page.written())}</p>
       @if(page.keyRefused())<p class="step" role="alert">${text.say("passport.key-refused")}</p>@endif
@@ -35,7 +39,7 @@
       @if(!page.key().isEmpty())
         <p class="step">${text.say("passport.read-as", text.say("passports.audience." + page.passport().audience()))}</p>
       @endif
-      @if(page.isOfItem())<p><a class="button plain" href="${page.itemAddress()}">${text.say("passport.check")}</a></p>@endif
+      @if(page.isOfItem())<p><a class="button" href="${page.itemAddress()}">${text.say("passport.check")}</a></p>@endif
     </section>
     @for(var chapter : page.chapters().entrySet())
       <section class="card">

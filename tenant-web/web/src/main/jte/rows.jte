@@ -5,7 +5,7 @@
 !{var placeWords = page.placeWords();}
 <div class="row">
   @template.row(text = text, name = "status", row = rows.status(), more = @`
-    <span data-testid="earlier-checks">${rows.checks()}</span> <span data-testid="since-sale">${page.card().sale()}</span>
+    <span data-testid="earlier-checks">${rows.checks()}</span>${text.betweenSentences()}<span data-testid="since-sale">${page.card().sale()}</span>
   `)
 </div>
 <div class="row">

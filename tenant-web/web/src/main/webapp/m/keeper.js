@@ -1,4 +1,4 @@
-/* Keeps the owner's secret: {shelf, secret?, passkey?, sheet?, sheetDue?, former?}. With a passkey the secret is not stored; each signature asks for it. */
+/* Keeps the owner's secret: {shelf, secret?, passkey?, sheet?, sheetDue?, former?, joining?}. With a passkey the secret is not stored; each signature asks for it. */
 import {hex} from '/static/verifier.js';
 import {isInApp} from './browser.js';
 import {newSecret, random, utf8} from './keys.js';
@@ -41,13 +41,13 @@ async function openPasskey(id) {
   return {passkey, secret: (await readShelf(await shelfOf(secret))).secret || secret};
 }
 
-/** Makes this the phone's secret, unless the phone has used another one: that might be the only copy. */
+/** Makes this the phone's secret, unless the phone has used another one: that might be the only copy. The refusal has the secret. */
 async function adopt({secret, ...ways}) {
   const shelf = await shelfOf(secret);
   const fresh = {shelf, secret: ways.passkey ? undefined : secret}, hasItems = Object.keys(await read('items', {})).length;
   const isUnused = kept => kept.sheetDue && !kept.former && !kept.passkey && !hasItems;
   await change('keeper', fresh, kept => kept.shelf.name === shelf.name ? {...kept, ...ways} : isUnused(kept) ? {...fresh, ...ways} : kept);
-  if ((await keeper()).shelf.name !== shelf.name) throw new Refusal('OTHER_KEY');
+  if ((await keeper()).shelf.name !== shelf.name) throw new Refusal('OTHER_KEY', {secret});
   // not awaited, because some browsers ask the person; "My key" shows the outcome
   navigator.storage?.persist?.();
   return secret;
@@ -85,6 +85,12 @@ export async function addPasskey() {
   const secret = await unlock(), made = await makePasskey();
   await writeShelf(await shelfOf(made.secret), {secret});
   await amendKeeper({passkey: made.passkey});
+}
+
+/** Begins to bring the items of another secret to this phone's. Never the other way round: a stranger's sheet would then take them all. */
+export async function beginJoining(other) {
+  await change('keeper', {}, kept => kept.former ? kept : {...kept, former: other, joining: true});
+  if ((await keeper()).former !== other) throw new Refusal('MOVE_OPEN');
 }
 
 /** Begins a new secret. The former one stays until its items have moved. */

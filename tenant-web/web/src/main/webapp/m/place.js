@@ -1,7 +1,7 @@
 /* Asks for a city, then lets the person choose among the places of that name. A buyer can also use the phone's position, or a list. */
 import { ask } from './server.js';
 import { read, write } from './store.js';
-import { button, choice, field, form, h, language, Refusal, text } from './ui.js';
+import { button, choice, field, fold, form, h, language, Refusal, text } from './ui.js';
 
 /** The area as a place, and the provinces or cities in it. */
 async function area(code) {
@@ -43,8 +43,9 @@ function shortcuts(country, step, offer) {
  * @param take gets {city, region, name} and the FormData
  * @param more further fields of the last step
  * @param country where the place most likely is; without it the place must be typed
+ * @param proposed the code of a city or region that is offered at once
  */
-export async function placeForm(take, more = [], country = '') {
+export async function placeForm(take, more = [], country = '', proposed = '') {
   const second = h('div');
   const step = content => {
     second.replaceChildren(content);
@@ -54,6 +55,7 @@ export async function placeForm(take, more = [], country = '') {
     const names = places.map((place, at) => [at, place.name]);
     step(form('next', chosen => take(places[chosen.get('place')], chosen), [choice('place', names), more]));
   };
+  if (proposed) offer([(await area(proposed)).place]);
   async function find(data) {
     const places = await ask(`cities?lang=${language}&name=${encodeURIComponent(data.get('city'))}`);
     if (!places.length) throw new Refusal('PLACE');
@@ -61,5 +63,6 @@ export async function placeForm(take, more = [], country = '') {
     offer(places);
   }
   const typed = form('place.find', find, field('city', { value: await read('city'), maxlength: 80 }), '.plain');
-  return [typed, country && shortcuts(country, step, offer), second];
+  const ways = [typed, country && shortcuts(country, step, offer)];
+  return proposed ? [second, fold('place.other', ways)] : [ways, second];
 }

@@ -6,7 +6,7 @@ const FILES = ['', 'app.css', 'icon.svg', 'words?lang=en', 'words?lang=zh-CN',
   ...['app', 'ui', 'store', 'server', 'keys', 'keeper', 'shelf', 'owned', 'scanner', 'place', 'outbox', 'pack-fields', 'receivers', 'recalls'].map(name => name + '.js'),
   ...['home', 'claim', 'dispute', 'dispute-form', 'hidden-code', 'items', 'give', 'take', 'share', 'key', 'recover', 'check', 'work'].map(name => `screens/${name}.js`),
   ...['browser', 'older-browsers', 'open-matters', 'standing', 'push', 'care', 'trips'].map(name => name + '.js'),
-  ...['item', 'messages', 'restore', 'sheet', 'first-key', 'visit', 'drive'].map(name => `screens/${name}.js`),
+  ...['item', 'messages', 'restore', 'sheet', 'first-key', 'key-move', 'visit', 'drive'].map(name => `screens/${name}.js`),
 ].map(file => '/m/' + file).concat('/static/verifier.js', '/static/icons.svg', '/static/label-text.js');
 /** A megabyte, so it is kept only for those who work with the app. */
 const READER = ['/m/code-reader.js', '/static/code-reader.js', '/static/zxing-reader.js', '/static/zxing-reader.wasm'];

@@ -16,8 +16,8 @@
     return new File([jpeg], file.name, {type: jpeg.type});
   }
 
-  // for the console's uploads
-  window.smallerPhoto = file => (file.type.startsWith('image/') && file.size > BYTES_MAX ? drawn(file).catch(() => file) : file);
+  // for scripts that send a photo themselves
+  window.smallerPhoto = (file, bytesMax = BYTES_MAX) => (file.type.startsWith('image/') && file.size > bytesMax ? drawn(file).catch(() => file) : file);
 
   async function shrink(input, file) {
     const smaller = new DataTransfer();

@@ -4,9 +4,9 @@ import { amend, confirmed, isMine, kept, list, look, product, warnings } from '.
 import { placeForm } from '../place.js';
 import { scanner } from '../scanner.js';
 import { about } from '../server.js';
-import { answer, aside, button, card, codeField, day, field, fold, form, h, language, link, Refusal, say, text } from '../ui.js';
+import { answer, aside, button, card, codeField, day, explain, field, fold, form, h, language, link, Refusal, say, text } from '../ui.js';
 import { backingNote, disputeForm } from './dispute-form.js';
-import { earlierKeyOffer, ownSecret } from './first-key.js';
+import { earlierKeyOffer, withOwnSecret } from './first-key.js';
 import { hiddenOrRefuse } from './hidden-code.js';
 import { sheetOffer } from './sheet.js';
 
@@ -38,8 +38,17 @@ function askTheBrand(screen, view, inner, headline, reason) {
   screen.show(answer('amber', say(headline), text('refused.' + reason)), disputeForm(screen, view, inner), reportLink(view));
 }
 
-async function register(screen, view, said) {
-  const key = await list(await ownSecret(), view);
+/** The hidden codes that came with the address, by their items' codes. They leave the address bar at once. */
+const scanned = new Map();
+
+/** Lets the item's page give its voucher without asking for the hidden code again. If this fails, the page asks. */
+const rememberForVoucher = (code, inner) =>
+  fetch('/voucher/c/' + code, { method: 'POST', body: new URLSearchParams({ keep: 'yes', inner }) }).catch(console.warn);
+
+const register = (screen, view, said) => withOwnSecret(screen, secret => send(screen, view, said, secret));
+
+async function send(screen, view, said, secret) {
+  const key = await list(secret, view);
   const sig = await key.sign('claim', { ...moment(view), k: key.k });
   try {
     const accepted = await about(view.code, 'claims', { ...said, k: key.k, sig });
@@ -67,12 +76,16 @@ export async function confirmPurchase(screen, view, inner, above) {
       ),
     );
   const today = new Date(view.now).toLocaleDateString('sv');
-  const send = ({ region, city }, data) => register(screen, view, { inner, region, city, day: data.get('day') });
+  const take = ({ region, city }, data) => register(screen, view, { inner, region, city, day: data.get('day') });
   const more = [field('day', { type: 'date', value: today, min: view.firstDay, max: today }), aside('claim.public'), aside(price)];
-  screen.show(above, card('claim.where', aside('claim.word-only'), await placeForm(send, more, view.country)));
+  screen.show(above, card('claim.where', aside('claim.word-only'), await placeForm(take, more, view.country, view.openedIn)));
 }
 
-export async function claim(screen, code, receipt) {
+export async function claim(screen, code, receipt, hidden) {
+  if (hidden) {
+    scanned.set(code, hidden);
+    history.replaceState(null, '', '#claim/' + code);
+  }
   const view = await look(code);
   const one = await kept(code);
   if (isMine(one)) return yours(screen, view);
@@ -88,14 +101,29 @@ export async function claim(screen, code, receipt) {
     ]);
   }
 
-  async function go(typed) {
+  async function go(typed, above) {
     const inner = hiddenOrRefuse(typed);
     await about(code, 'claims/checks', { inner });
-    return owned ? askTheBrand(screen, view, inner, 'claim.second', 'ALREADY_OWNED') : confirmPurchase(screen, view, inner);
+    if (owned) return askTheBrand(screen, view, inner, 'claim.second', 'ALREADY_OWNED');
+    if (!above) await rememberForVoucher(code, inner);
+    return confirmPurchase(screen, view, inner, above);
   }
 
-  const doubt = ['OPENED', 'MISMATCH', 'REPEATED'].includes(view.state) && answer('amber', view.headline, h('p', view.advice));
+  // the browser that has opened the item comes with its hidden code, and the item's page has warned any other
+  const doubted = scanned.has(code) ? ['MISMATCH', 'REPEATED'] : ['OPENED', 'MISMATCH', 'REPEATED'];
+  const doubt = doubted.includes(view.state) && answer('amber', view.headline, h('p', view.advice));
+  let wrongCap;
+  if (scanned.has(code)) {
+    try {
+      return await go(scanned.get(code), [warnings(view), doubt, await earlierKeyOffer(screen)]);
+    } catch (refusal) {
+      if (!['HIDDEN_CODE', 'MISTYPED'].includes(refusal.code)) throw refusal;
+      scanned.delete(code);
+      wrongCap = answer('red', explain(refusal), reportLink(view));
+    }
+  }
   screen.show(
+    wrongCap,
     warnings(view),
     doubt,
     card(
@@ -104,7 +132,10 @@ export async function claim(screen, code, receipt) {
       owned && text('claim.owned'),
       form('claim.go', data => go(data.get('inner')), codeField('inner')),
     ),
-    fold('claim.scan', scanner(go)),
+    fold(
+      'claim.scan',
+      scanner(read => go(read)),
+    ),
     fold('claim.scratched', text('claim.scratched.text'), reportLink(view)),
     await earlierKeyOffer(screen),
   );

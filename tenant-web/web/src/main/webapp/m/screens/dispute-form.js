@@ -2,7 +2,7 @@
 import { list, product } from '../owned.js';
 import { about } from '../server.js';
 import { card, codeField, field, form, h, say, text } from '../ui.js';
-import { ownSecret } from './first-key.js';
+import { withOwnSecret } from './first-key.js';
 import { hiddenOrRefuse } from './hidden-code.js';
 
 const WORDS_CHARACTERS_MAX = 1000;
@@ -16,8 +16,10 @@ export function disputeForm(screen, view, known) {
   async function send(data) {
     const inner = known || hiddenOrRefuse(data.get('inner'));
     if (!known) await about(view.code, 'claims/checks', { inner });
-    await about(view.code, 'disputes', { inner, k: (await list(await ownSecret(), view)).k, words: data.get('words') });
-    screen.go('#dispute/' + view.code);
+    await withOwnSecret(screen, async secret => {
+      await about(view.code, 'disputes', { inner, k: (await list(secret, view)).k, words: data.get('words') });
+      screen.go('#dispute/' + view.code);
+    });
   }
   return card(
     'dispute.ask',

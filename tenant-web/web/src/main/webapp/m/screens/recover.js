@@ -6,14 +6,16 @@ import {about, expecting} from '../server.js';
 import {answer, button, card, codeField, day, field, form, h, Refusal, say, text} from '../ui.js';
 import {waiting, yours} from './claim.js';
 import {hiddenOrRefuse} from './hidden-code.js';
-import {earlierKeyOffer, ownSecret} from './first-key.js';
+import {earlierKeyOffer, withOwnSecret} from './first-key.js';
 import {sheetOffer} from './sheet.js';
 
 async function ask(screen, view, data) {
   const inner = hiddenOrRefuse(data.get('inner'));
   await about(view.code, 'claims/checks', {inner});
-  await about(view.code, 'recoveries', {inner, k: (await list(await ownSecret(), view)).k, words: data.get('words')});
-  screen.again();
+  await withOwnSecret(screen, async secret => {
+    await about(view.code, 'recoveries', {inner, k: (await list(secret, view)).k, words: data.get('words')});
+    screen.again();
+  });
 }
 
 async function finish(screen, view) {

@@ -4,16 +4,28 @@ import { fromSheet, itemKey } from '../keys.js';
 import { list, look, sync } from '../owned.js';
 import { scanner } from '../scanner.js';
 import { button, card, codeField, form, Refusal, text } from '../ui.js';
+import { forgetKey, isKeySpent, offerJoining } from './key-move.js';
 
 /** @param next gets the secret */
-export async function waysBack(next, ownsTheItem = () => false) {
-  const done = secret => sync().then(() => next(secret));
+export async function waysBack(screen, next, ownsTheItem = () => false) {
+  async function open(restoring) {
+    try {
+      const secret = await restoring();
+      await sync();
+      return await next(secret);
+    } catch (refusal) {
+      if (refusal.code !== 'OTHER_KEY') throw refusal;
+      if (!(await isKeySpent())) return offerJoining(screen, refusal.secret);
+      await forgetKey();
+      return open(restoring);
+    }
+  }
   async function bySheet(typed) {
     if (!fromSheet(typed)) throw new Refusal('MISTYPED');
-    await done(await restoreBySheet(fromSheet(typed)));
+    await open(() => restoreBySheet(fromSheet(typed)));
   }
   return [
-    (await hasPasskeys()) && button('restore.passkey', () => restoreByPasskey(ownsTheItem).then(done)),
+    (await hasPasskeys()) && button('restore.passkey', () => open(() => restoreByPasskey(ownsTheItem))),
     card(
       'restore.sheet',
       form('restore.go', data => bySheet(data.get('secret')), codeField('secret'), '.plain'),
@@ -30,5 +42,5 @@ export async function restore(screen, code) {
     if (await owns(secret)) await list(secret, view);
     screen.go(code ? '#item/' + code : '#items');
   }
-  screen.show(await waysBack(open, owns), card('restore.neither', text('restore.neither.text')));
+  screen.show(await waysBack(screen, open, owns), card('restore.neither', text('restore.neither.text')));
 }

@@ -5,7 +5,7 @@ import {allItems, amend, isMine, list, product, warnings} from '../owned.js';
 import {about} from '../server.js';
 import {answer, aside, button, card, h, language, link, minute, Refusal, say, text} from '../ui.js';
 import {waiting, yours} from './claim.js';
-import {earlierKeyOffer, ownSecret} from './first-key.js';
+import {earlierKeyOffer, withOwnSecret} from './first-key.js';
 import {isByPost, ITEMS_MAX, offers, sameNumber, watch} from './give.js';
 import {beforeHandOver} from './sheet.js';
 
@@ -35,7 +35,7 @@ export async function take(screen, seed, ...codes) {
     screen.again();
   }
   // by post, the key must last for days before it owns anything
-  const ready = () => ownSecret().then(secret => byPost ? beforeHandOver(screen, () => accept(secret)) : accept(secret));
+  const ready = () => withOwnSecret(screen, secret => byPost ? beforeHandOver(screen, () => accept(secret)) : accept(secret));
   screen.show(warned, answer('blue', say('take.head'), text('until', minute(notAfter)), button('take.ready', ready)),
     await Promise.all(all.map(async one => [compared(one), await careCards(one.view)])), aside('take.nothing'), await earlierKeyOffer(screen));
 }

@@ -125,8 +125,8 @@ class ConsumerJourneyIT {
     }
 
     @Test
-    void aBuyerInWeChatRegistersInThreeScreensAndMakesTheSheetOnlyBeforeAHandOver() throws IOException {
-        new HandOverWalk(site, items).registerInThreeScreens();
+    void aBuyerInWeChatMakesTheSheetBeforeTheRegistrationAndJoinsItWithAnother() throws IOException {
+        new HandOverWalk(site, items).registerInWeChatAndJoinTheSheets();
     }
 
     @Test
@@ -159,6 +159,12 @@ class ConsumerJourneyIT {
     @MethodSource("languages")
     void anOwnerStopsAStrangersRecoveryAndChangesTheKey(String language) {
         new OwnerKeyWalk(site, items).vetoAndReplace(language);
+    }
+
+    @Tag("deep-app")
+    @Test
+    void aBrowserThatMayForgetGetsAPasskeyBeforeTheRegistration() {
+        new OwnerKeyWalk(site, items).passkeyFirst();
     }
 
     @Tag("deep-app")

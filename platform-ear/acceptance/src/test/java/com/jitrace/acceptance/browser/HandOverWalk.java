@@ -110,15 +110,15 @@ record HandOverWalk(FreshBrand site, ItemsForOwners items) {
         try (Phone seller = new Phone(site, site.browser(), "zh-CN", PhoneQuirks.WECHAT);
                 Phone buyer = new Phone(site, site.browser(), "en", PhoneQuirks.SAFARI_15);
                 Desk desk = Desk.signIn(site, "brand-admin")) {
-            registerInWeChat(seller, label);
+            String sellersSheet = registerInWeChat(seller, label);
             seller.tap("yours.see", "certificate.jwt").sees("refused.IN_APP");
             seller.tap("share").type("for", "闲鱼 7").tap("share.make").read("address");
-            String sellersSheet = copySheetBeforeGiving(seller, label);
+            seller.open("/m/#give/" + label.code());
             String invitation =
                     seller.tap("how-sent", "give.make").sees("give.send").read("address");
             String buyersSheet = buyer.open(invitation)
                     .tap("take.ready")
-                    .sees("sheet.hand-over")
+                    .sees("keep.first.text")
                     .putSheetAway();
             buyer.sees("take.by-post");
 
@@ -167,36 +167,51 @@ record HandOverWalk(FreshBrand site, ItemsForOwners items) {
         }
     }
 
-    void registerInThreeScreens() throws IOException {
-        SealedLabel label = items.next();
-        try (Phone phone = new Phone(site, site.browser(), "zh-CN", PhoneQuirks.WECHAT)) {
-            registerInWeChat(phone, label);
-            copySheetBeforeGiving(phone, label);
-            phone.sees("give.last-word");
+    /** The owner has registered one item in WeChat and another in the phone's own browser, and then wants one list. */
+    void registerInWeChatAndJoinTheSheets() throws IOException {
+        SealedLabel first = items.next();
+        SealedLabel second = items.next();
+        try (Phone weChat = new Phone(site, site.browser(), "zh-CN", PhoneQuirks.WECHAT);
+                Phone browser = new Phone(site, site.browser(), "zh-CN")) {
+            String ofWeChat = registerInWeChat(weChat, first);
+            second.claim(browser, "none");
+
+            String ofBrowser = browser.open("/m/#restore")
+                    .type("secret", ofWeChat)
+                    .tap("restore.go")
+                    .sees("join.text")
+                    .tap("join.go")
+                    .sees("join.sheet")
+                    .putSheetAway();
+            assertThat(browser.sees("join.done").tap("items").page().locator(".item .chip.green"))
+                    .hasCount(2);
+
+            weChat.open("/m/#restore").type("secret", ofBrowser).tap("restore.go");
+            assertThat(weChat.page().locator(".item .chip.green")).hasCount(2);
         }
     }
 
-    /** The hidden code, the place, and the answer with the offer of a sheet. */
-    private static void registerInWeChat(Phone phone, SealedLabel label) throws IOException {
-        phone.open("/m/")
-                .choose("scan.photo", Phone.photoOf(label.link()))
+    /** Nothing is registered before a group of the sheet was typed back. The scanned cap is not typed. Returns the sheet. */
+    private String registerInWeChat(Phone phone, SealedLabel label) throws IOException {
+        String shown = phone.open("/m/")
+                .choose("scan.photo", Phone.photoOf(site.url() + "/h/" + label.code() + label.hidden()))
                 .tap("claim")
-                .enterPurchase(label.hidden())
-                .sees("yours")
-                .sees("key.forgettable");
-    }
-
-    /** A sheet that was only looked at does not count. */
-    private static String copySheetBeforeGiving(Phone phone, SealedLabel label) {
-        String shown = phone.open("/m/#give/" + label.code())
-                .sees("sheet.hand-over")
+                .enterPlace()
+                .sees("keep.first.text")
                 .sees("sheet.write")
                 .read("sheet");
+        assertThat(phone.page().url()).doesNotContain(label.hidden());
         assertThat(phone.page().getByTestId("sheet.save")).hasCount(0);
         phone.tap("sheet.done").type("group", "saved it").tap("sheet.check").sees("refused.SHEET_GROUP");
-        phone.tap("tab-key").sees("key.no-sheet");
-        String sheet = phone.open("/m/#give/" + label.code()).putSheetAway();
+        assertThat(items.visitor()
+                        .get("/api/v1/items/00000000000000/" + label.code() + "/owner")
+                        .toString())
+                .doesNotContain("\"owner\"")
+                .contains("\"waiting\":false");
+
+        String sheet = phone.tap("sheet.again").putSheetAway();
         assertThat(sheet).isEqualToIgnoringWhitespace(shown);
+        phone.sees("yours");
         return sheet;
     }
 

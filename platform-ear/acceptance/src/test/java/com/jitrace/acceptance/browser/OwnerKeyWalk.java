@@ -52,15 +52,25 @@ record OwnerKeyWalk(FreshBrand site, ItemsForOwners items) {
                     .sees("restore.neither")
                     .tap("restore.passkey")
                     .sees("state.fine");
-            stranger.open("/m/#restore").type("secret", seen).tap("restore.go").sees("refused.OTHER_KEY");
-            stranger.wipe()
-                    .tap("restore")
+            stranger.open("/m/#restore")
                     .type("secret", seen)
                     .tap("restore.go")
                     .sees("items.none")
                     .open("/m/#item/" + label.code())
                     .tap("item.try")
                     .sees("refused.NOT_YOURS");
+        }
+    }
+
+    void passkeyFirst() {
+        SealedLabel label = items.next();
+        try (Phone phone = new Phone(site, site.browser(), "en", "navigator.storage.persist = async () => false;")) {
+            phone.open("/m/#claim/" + label.code())
+                    .enterPurchase(label.hidden())
+                    .sees("keep.first")
+                    .tap("key.add-passkey")
+                    .sees("yours");
+            phone.wipe().tap("restore", "restore.passkey").sees("state.fine");
         }
     }
 

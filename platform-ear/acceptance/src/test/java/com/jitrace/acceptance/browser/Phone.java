@@ -46,9 +46,8 @@ final class Phone implements AutoCloseable {
     private final List<String> faults = new ArrayList<>();
     private boolean looking = true;
 
-    /** With storage that lasts, which Chromium does not grant to a test's profile. */
     Phone(Site site, Browser browser, String language) {
-        this(site, browser, language, "if (navigator.storage) navigator.storage.persist = async () => true;");
+        this(site, browser, language, "");
     }
 
     /** @param quirks a script that runs before each page */
@@ -61,7 +60,8 @@ final class Phone implements AutoCloseable {
                         .setLocale(language)
                         .setExtraHTTPHeaders(ClientAddresses.header(ClientAddresses.next())))
                 .newPage();
-        page.addInitScript(quirks);
+        // Chromium grants lasting storage to no test's profile
+        page.addInitScript("if (navigator.storage) navigator.storage.persist = async () => true;" + quirks);
         page.setDefaultTimeout(STEP_MILLIS_MAX);
         page.onPageError(faults::add);
         page.onConsoleMessage(message -> {
@@ -194,10 +194,11 @@ final class Phone implements AutoCloseable {
         return sees("claim.scratch")
                 .type("inner", hiddenCode.toLowerCase(Locale.ROOT))
                 .tap("claim.go")
-                .type("city", "Hamburg")
-                .tap("place.find")
-                .sees("claim.public")
-                .tap("next");
+                .enterPlace();
+    }
+
+    Phone enterPlace() {
+        return type("city", "Hamburg").tap("place.find").sees("claim.public").tap("next");
     }
 
     /** Takes the offer of a sheet or a passkey that follows a registration, or none; gives the sheet's key, or "". */

@@ -12,6 +12,7 @@ import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Random;
 import javax.imageio.ImageIO;
 
 /** A consumer without script reports a problem with photos; the brand reads, answers and closes the report; the consumer reads the answer. */
@@ -45,12 +46,57 @@ final class ReportWalk {
             evidence.isWhatThePageSaid();
             evidence.isCheckedByTheVerifierAlone();
             evidence.aProgramGetsItToo();
-            assertThat(plain.cookies()).isEmpty();
+            assertThat(plain.cookies()).map(cookie -> cookie.name).containsExactly("jitrace-reports");
             Desk brand = office.brandAt("home");
             answer(brand, reader, status, reference);
             evidence.keepsTheAnswerAndShowsWhatCame("Thank you. The shop was visited.");
             erase(brand, reader, status, reference);
+            assertThat(plain.cookies()).isEmpty();
         }
+        aPhoneKeepsItsPhotosAndFindsItsReportAgain();
+    }
+
+    /** The photos are as large as a phone's. The form is refused, and then the connection fails, before it is taken. */
+    private void aPhoneKeepsItsPhotosAndFindsItsReportAgain() throws IOException {
+        try (BrowserContext context = site.newContext(browser, new Browser.NewContextOptions().setLocale("en"))) {
+            Page phone = context.newPage();
+            phone.navigate(site.item("OPEN"));
+            assertThat(phone.getByTestId("own-report")).hasCount(0);
+            phone.getByTestId("report-problem").click();
+            phone.getByTestId("kind-FAULTY").check();
+            phone.getByTestId("next").click();
+            for (int photo = 1; photo <= 3; photo++) {
+                phone.getByTestId("photo" + photo).setInputFiles(largePhoto(photo));
+            }
+            phone.getByTestId("region").fill("near the station");
+            phone.getByTestId("send").click();
+            assertThat(phone.getByTestId("faults")).containsText("We found no such place");
+            phone.getByTestId("region").fill("DE-HH");
+            context.setOffline(true);
+            phone.getByTestId("send").click();
+            assertThat(phone.getByTestId("faults")).containsText("The report was not sent.");
+            context.setOffline(false);
+            phone.getByTestId("send").click();
+            String reference = phone.getByTestId("reference").innerText();
+
+            Desk brand = office.brandAt("reports");
+            brand.page().getByText(reference).click();
+            assertThat(brand.page().getByTestId("report-photo")).hasCount(3);
+            brand.fill("answer", "We send you another.").click("close");
+
+            phone.navigate(site.item("OPEN"));
+            phone.getByTestId("own-report").click();
+            assertThat(phone.getByTestId("answer")).hasText("We send you another.");
+        }
+    }
+
+    /** 3.8 MB. */
+    private static FilePayload largePhoto(int seed) throws IOException {
+        BufferedImage noise = new BufferedImage(1_300, 975, BufferedImage.TYPE_INT_RGB);
+        noise.setRGB(0, 0, 1_300, 975, new Random(seed).ints(1_300L * 975).toArray(), 0, 1_300);
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ImageIO.write(noise, "png", out);
+        return new FilePayload("photo.png", "image/png", out.toByteArray());
     }
 
     private String report(Page reader) throws IOException {
@@ -74,7 +120,10 @@ final class ReportWalk {
         reader.getByTestId("send").click();
         assertThat(reader.getByTestId("faults")).containsText("We found no such place, or several.");
         assertThat(reader.getByTestId("city")).hasValue("Hamburg");
-        reader.getByTestId("photo1").setInputFiles(new FilePayload("label.png", "image/png", picture()));
+        assertThat(reader.getByTestId("photos-again")).isVisible();
+        reader.getByTestId("photo1").setInputFiles(largePhoto(1));
+        reader.getByTestId("photo2").setInputFiles(largePhoto(2));
+        reader.getByTestId("photo3").setInputFiles(largePhoto(3));
         reader.getByTestId("region").fill("DE-HH");
         reader.getByTestId("send").click();
         assertThat(reader.getByTestId("status")).hasText("not looked at yet");
@@ -93,7 +142,8 @@ final class ReportWalk {
         assertThat(brand.page().getByTestId("report-details"))
                 .hasText("Two bottles on the shelf carry the same code <b>here</b>.");
         assertThat(brand.page().getByTestId("report-contact")).hasText("anna@example.org");
-        assertThat(brand.page().getByTestId("report-photo")).hasJSProperty("naturalWidth", 300);
+        assertThat(brand.page().getByTestId("report-photo").last()).hasJSProperty("naturalWidth", 1_300);
+        assertThat(brand.page().getByTestId("contact-advice")).isVisible();
 
         brand.click("close").isRefused("Write an answer before you close the report.");
         brand.click("look").isTold("The consumer sees that you are looking into it.");

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
@@ -171,6 +172,11 @@ public final class Texts {
         return texts.entrySet().stream()
                 .filter(text -> text.getKey().startsWith(prefix))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** What separates two sentences: nothing in Chinese and Japanese, whose full stop brings its own space. */
+    public String betweenSentences() {
+        return Set.of("zh", "ja").contains(language.locale().getLanguage()) ? "" : " ";
     }
 
     /** A number with the language's separators: 98,884. */

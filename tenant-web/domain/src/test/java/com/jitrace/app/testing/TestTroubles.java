@@ -13,6 +13,7 @@ import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.text.Language;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -55,7 +56,7 @@ public record TestTroubles(TestChannel channel) {
         String token = ((ProblemReportService.Reported) problemReportService.report(
                         subject, words, List.of(), new ReportedVerdict("en", "{}", new byte[0])))
                 .token();
-        problemReportService.reach(subject, token, "anna@example.org");
+        problemReportService.reach(subject, token, "anna@example.org", Language.ENGLISH);
         return problemReportService.find(subject, token).orElseThrow();
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.ownership;
 
+import com.jitrace.app.consumer.unsealing.ItemUnsealing;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictJson;
 import com.jitrace.app.consumer.verification.VerdictWording;
@@ -22,8 +23,13 @@ public final class OwnableItemJson {
      * @param waiting whether an owner's act is on its way to the chain
      */
     public static JsonObject withCode(OwnableItem item, Language language, boolean returnable, boolean waiting) {
-        return of(item, language)
-                .add("code", item.verdict().code())
+        JsonObjectBuilder json = of(item, language);
+        item.verdict()
+                .unsealing()
+                .map(ItemUnsealing::area)
+                .filter(area -> area.contains("-"))
+                .ifPresent(area -> json.add("openedIn", area));
+        return json.add("code", item.verdict().code())
                 .add("returnable", returnable)
                 .add("waiting", waiting)
                 .add(

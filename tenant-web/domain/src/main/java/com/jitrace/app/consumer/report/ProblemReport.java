@@ -1,11 +1,14 @@
 package com.jitrace.app.consumer.report;
 
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.organisation.mail.MailRecipient;
+import com.jitrace.app.text.Language;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.util.Optional;
 import org.hibernate.annotations.DynamicUpdate;
 
 /** A consumer's report. With its token, the consumer can read its status and answer; everything else is only for users of the organisation. */
@@ -32,6 +35,12 @@ public class ProblemReport {
     private String region;
     private String city;
     private String contact;
+
+    /** In which the consumer left the contact. */
+    private String language = Language.ENGLISH.tag();
+
+    /** The contact that has yet to be sent the newest answer, or "". */
+    private String answerDueTo = "";
 
     @Enumerated(EnumType.STRING)
     private ProblemReportStatus status;
@@ -114,17 +123,26 @@ public class ProblemReport {
     }
 
     /** Stores how to contact the consumer; it is deleted when the report is closed. */
-    void reach(String contact) {
+    void reach(String contact, Language language) {
         this.contact = contact;
+        this.language = language.tag();
     }
 
     void become(ProblemReportStatus status, String answer, long now) {
+        if (!answer.equals(this.answer) && !contact.isEmpty()) {
+            answerDueTo = contact;
+        }
         this.status = status;
         this.answer = answer;
         this.changedAt = now;
         if (status == ProblemReportStatus.CLOSED) {
             this.contact = "";
         }
+    }
+
+    /** Empty if no answer waits for its letter, or the contact is no mail address. */
+    Optional<MailRecipient> recipientOfAnswer() {
+        return MailRecipient.read(answerDueTo, new Language(language)).filter(any -> !answer.isEmpty());
     }
 
     void comeFrom(int hash) {

@@ -85,7 +85,7 @@ public class ProblemReportRepository {
     Optional<ReportsClosedEvent> erase(List<String> ids, long now) {
         List<String> open = unclosed(Sql.of("r.id IN (?)", ids), ids.size());
         Sql.of(
-                        "UPDATE problem_report SET erased = 1, stored_bytes = 0, status = 'CLOSED', details = '', shop = '', city = '', contact = '', answer = '' WHERE id IN (?)",
+                        "UPDATE problem_report SET erased = 1, stored_bytes = 0, status = 'CLOSED', details = '', shop = '', city = '', contact = '', answer = '', answer_due_to = '' WHERE id IN (?)",
                         ids)
                 .execute(session);
         for (String table : List.of("report_photo", "report_answer")) {
@@ -155,7 +155,7 @@ public class ProblemReportRepository {
 
     void closeAll(List<String> ids, String answer, long now) {
         Sql.of(
-                        "UPDATE problem_report SET status = 'CLOSED', answer = ?, contact = '', changed_at = ? WHERE id IN (?)",
+                        "UPDATE problem_report SET status = 'CLOSED', answer = ?, answer_due_to = contact, contact = '', changed_at = ? WHERE id IN (?)",
                         answer,
                         now,
                         ids)
@@ -175,6 +175,21 @@ public class ProblemReportRepository {
                 .setParameter("hash", hash)
                 .setMaxResults(1)
                 .uniqueResultOptional();
+    }
+
+    /** The ids of those whose answer has yet to be sent to a contact. */
+    List<String> withAnswerDue(int rowsMax) {
+        return Sql.of("SELECT id FROM problem_report WHERE answer_due_to > '' LIMIT ?", rowsMax)
+                .texts(session);
+    }
+
+    /** Forgets the contact that waited for this answer, unless the report has changed since. */
+    void markAnswerSent(ProblemReport report) {
+        Sql.of(
+                        "UPDATE problem_report SET answer_due_to = '' WHERE id = ? AND changed_at = ?",
+                        report.id(),
+                        report.changedAt())
+                .execute(session);
     }
 
     boolean hasUnclosed() {

@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.organisation.link.SecretLinkService;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.text.Language;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -198,7 +199,7 @@ public class ProblemReportService {
     }
 
     /** Stores how to contact the consumer; false when there is no such report, it is closed, or the contact is empty or too long. */
-    public boolean reach(ProblemReport.Subject subject, String token, String contact) {
+    public boolean reach(ProblemReport.Subject subject, String token, String contact, Language language) {
         String tidy = contact.strip();
         if (tidy.isEmpty() || tidy.length() > CONTACT_CHARACTERS_MAX) {
             return false;
@@ -207,7 +208,7 @@ public class ProblemReportService {
                 .map(id -> unitOfWork.inDatabaseOf(id, () -> {
                     Optional<ProblemReport> report =
                             open(token).filter(one -> one.status() != ProblemReportStatus.CLOSED && !one.isErased());
-                    report.ifPresent(one -> one.reach(tidy));
+                    report.ifPresent(one -> one.reach(tidy, language));
                     return report.isPresent();
                 }))
                 .orElse(false);

@@ -110,7 +110,7 @@ public final class PlaceComparisonWording {
             List<String> sentences = new ArrayList<>(ofItem());
             sentences.add(ofConsumer());
             remark().ifPresent(sentences::add);
-            return String.join(" ", sentences);
+            return String.join(text.betweenSentences(), sentences);
         } else if (reason.answer() == Verdict.Answer.DIFFERS
                 && reason.argument().isEmpty()) {
             return text.say("why.place.no-market", name(verdict.place()));

@@ -27,6 +27,13 @@ public record HiddenCodeUrl(Code code, SecretText hiddenCode) {
                 : Optional.empty();
     }
 
+    /** Empty if the typed text does not have the form of a hidden code. */
+    public static Optional<HiddenCodeUrl> ofTyped(String code, String typed) {
+        return CodeLookup.looksLikeHiddenCode(typed)
+                ? read(PATH + code + CrockfordBase32.tidy(typed))
+                : Optional.empty();
+    }
+
     /** The text with each such link cut off behind the item's code, so that it can be stored or shown. */
     public static String withoutHiddenCode(String text) {
         return FORM.matcher(text).replaceAll(PATH + "$1");

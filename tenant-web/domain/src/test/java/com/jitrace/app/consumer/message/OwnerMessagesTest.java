@@ -27,18 +27,11 @@ import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.OwnerSignedStatement;
 import com.jitrace.chain.entry.RecallScope;
 import jakarta.mail.MessagingException;
-import jakarta.mail.Multipart;
-import jakarta.mail.Session;
-import jakarta.mail.internet.MimeMessage;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -317,13 +310,6 @@ class OwnerMessagesTest {
     }
 
     private List<String> letters() throws MessagingException, IOException {
-        List<String> texts = new ArrayList<>();
-        for (String raw : APPLICATION.the(SmtpServer.class).to(address)) {
-            MimeMessage letter = new MimeMessage(
-                    Session.getInstance(new Properties()),
-                    new ByteArrayInputStream(raw.getBytes(StandardCharsets.UTF_8)));
-            texts.add((String) ((Multipart) letter.getContent()).getBodyPart(0).getContent());
-        }
-        return texts;
+        return APPLICATION.the(SmtpServer.class).plainTextsTo(address);
     }
 }

@@ -11,6 +11,7 @@ import com.jitrace.app.organisation.upkeep.TestSweeps;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.text.Language;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -82,7 +83,8 @@ class ReportLimitsTest {
         brand.leave();
         runDueChore();
         assertThat(find(open).contact()).isEmpty();
-        assertThat(problemReportService.reach(subject(0), open, "again")).isFalse();
+        assertThat(problemReportService.reach(subject(0), open, "again", Language.ENGLISH))
+                .isFalse();
     }
 
     private void runDueChore() {
@@ -100,7 +102,7 @@ class ReportLimitsTest {
 
     private String reportWithContact() throws IOException {
         String token = ((ProblemReportService.Reported) report(0, photo())).token();
-        assertThat(problemReportService.reach(subject(0), token, "buyer@home.example"))
+        assertThat(problemReportService.reach(subject(0), token, "buyer@home.example", Language.CHINESE))
                 .isTrue();
         return token;
     }

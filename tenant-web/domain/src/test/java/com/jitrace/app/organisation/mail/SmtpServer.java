@@ -1,6 +1,11 @@
 package com.jitrace.app.organisation.mail;
 
+import jakarta.mail.MessagingException;
+import jakarta.mail.Multipart;
+import jakarta.mail.Session;
+import jakarta.mail.internet.MimeMessage;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -11,10 +16,12 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import javax.net.ServerSocketFactory;
@@ -81,6 +88,18 @@ public final class SmtpServer implements AutoCloseable {
                 .filter(one -> one.getKey().equals(address))
                 .map(Map.Entry::getValue)
                 .toList();
+    }
+
+    /** The same letters as a person reads them. */
+    public List<String> plainTextsTo(String address) throws MessagingException, IOException {
+        List<String> texts = new ArrayList<>();
+        for (String raw : to(address)) {
+            MimeMessage letter = new MimeMessage(
+                    Session.getInstance(new Properties()),
+                    new ByteArrayInputStream(raw.getBytes(StandardCharsets.UTF_8)));
+            texts.add((String) ((Multipart) letter.getContent()).getBodyPart(0).getContent());
+        }
+        return texts;
     }
 
     private void serve() {

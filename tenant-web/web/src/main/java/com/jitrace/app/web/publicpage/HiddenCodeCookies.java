@@ -2,17 +2,14 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.goods.code.HiddenCodeUrl;
 import com.jitrace.app.organisation.credential.SecretText;
-import com.jitrace.app.web.security.WebSettings;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 
 /** Keeps a scanned hidden code in the browser, so that it is in no address that could be shared, logged or sent as a referrer; and marks the browser that opens an item. */
 @ApplicationScoped
@@ -25,22 +22,27 @@ class HiddenCodeCookies {
     private static final Duration BROWSER_KEPT = Duration.ofDays(400);
     private static final int SECRET_BYTES = 16;
 
-    private final boolean tls;
+    private final PageCookies cookies;
     private final RandomGenerator random;
 
     @Inject
-    HiddenCodeCookies(WebSettings settings, RandomGenerator random) {
+    HiddenCodeCookies(PageCookies cookies, RandomGenerator random) {
         this.random = random;
-        this.tls = settings.tls();
+        this.cookies = cookies;
     }
 
-    void keep(HiddenCodeUrl link, HttpServletResponse response) {
-        set(response, SCANNED, link.code().value() + link.hiddenCode().reveal(), SCANNED_KEPT);
+    void keep(HiddenCodeUrl link, HttpServletRequest request, HttpServletResponse response) {
+        cookies.set(
+                request,
+                response,
+                SCANNED,
+                link.code().value() + link.hiddenCode().reveal(),
+                SCANNED_KEPT);
     }
 
-    /** The hidden code that this browser has just scanned for this code. It may be wrong. */
+    /** The hidden code that this browser has just scanned or typed for this code. It may be wrong. */
     static Optional<SecretText> scanned(HttpServletRequest request, String code) {
-        return value(request, SCANNED)
+        return PageCookies.value(request, SCANNED)
                 .flatMap(both -> HiddenCodeUrl.read(HiddenCodeUrl.PATH + both))
                 .filter(link -> link.code().value().equals(code))
                 .map(HiddenCodeUrl::hiddenCode);
@@ -48,7 +50,7 @@ class HiddenCodeCookies {
 
     /** What tells the browser in which an item was opened from others, or "". */
     static String browserSecret(HttpServletRequest request) {
-        return value(request, BROWSER)
+        return PageCookies.value(request, BROWSER)
                 .filter(secret -> secret.matches("[0-9a-f]{32}"))
                 .orElse("");
     }
@@ -56,14 +58,14 @@ class HiddenCodeCookies {
     /** The browser gets its secret before the button, so that it is still the first one after a double tap or a lost answer. */
     void prepareBrowser(HttpServletRequest request, HttpServletResponse response) {
         if (browserSecret(request).isEmpty()) {
-            set(response, BROWSER, newSecret(), SCANNED_KEPT);
+            cookies.set(request, response, BROWSER, newSecret(), SCANNED_KEPT);
         }
     }
 
     /** Returns its secret, which it keeps from now on. */
     String rememberBrowser(HttpServletRequest request, HttpServletResponse response) {
         String secret = browserSecret(request).isEmpty() ? newSecret() : browserSecret(request);
-        set(response, BROWSER, secret, BROWSER_KEPT);
+        cookies.set(request, response, BROWSER, secret, BROWSER_KEPT);
         return secret;
     }
 
@@ -71,20 +73,5 @@ class HiddenCodeCookies {
         byte[] secret = new byte[SECRET_BYTES];
         random.nextBytes(secret);
         return HexFormat.of().formatHex(secret);
-    }
-
-    private static Optional<String> value(HttpServletRequest request, String name) {
-        return Stream.ofNullable(request.getCookies())
-                .flatMap(Stream::of)
-                .filter(cookie -> cookie.getName().equals(name))
-                .map(Cookie::getValue)
-                .findFirst();
-    }
-
-    private void set(HttpServletResponse response, String name, String value, Duration kept) {
-        response.addHeader(
-                "Set-Cookie",
-                name + "=" + value + "; Path=/; Max-Age=" + kept.toSeconds() + "; HttpOnly; SameSite=Lax"
-                        + (tls ? "; Secure" : ""));
     }
 }

@@ -38,6 +38,10 @@ public class HiddenCodeForm {
             return new Attempt(status, "", refusal, "");
         }
 
+        boolean wasRight() {
+            return equals(DONE) || !voucher.isEmpty();
+        }
+
         /** Whether the scanned hidden code is that of another item. A scan has no typing errors. */
         public boolean isWrongCap() {
             return refusal.equals(WRONG_CAP);

@@ -69,7 +69,7 @@ public class HiddenCodeServlet extends HttpServlet {
     /** The answer is the same for any code, so that it helps nobody to guess one. */
     private void follow(HiddenCodeUrl link, HttpServletRequest request, HttpServletResponse response) {
         form.noteScan(link.code().value(), link.hiddenCode(), CheckLocation.NONE, ItemServlet.visit(request));
-        cookies.keep(link, response);
+        cookies.keep(link, request, response);
         cookies.prepareBrowser(request, response);
         String language = request.getParameter("lang") == null
                 ? ""
@@ -85,12 +85,21 @@ public class HiddenCodeServlet extends HttpServlet {
             return;
         }
         Verdict before = item.get().verdict();
+        if (request.getParameter("keep") != null) {
+            // the app has registered the item, and the voucher must not ask for the hidden code again
+            keepTyped(before.code(), request, response);
+            response.setStatus(HttpServletResponse.SC_NO_CONTENT);
+            return;
+        }
         boolean opens = before.standing().seal().isIntact();
         CheckVisitorData visit = ItemServlet.visit(request);
         if (opens) {
             visit = visit.withBrowser(cookies.rememberBrowser(request, response));
         }
         HiddenCodeForm.Attempt attempt = form.submit(item.get(), asked(request), visit, request);
+        if (attempt.wasRight()) {
+            keepTyped(before.code(), request, response);
+        }
         Verdict after = opens
                 ? ownableItemFinder
                         .findIfReachable(before.code())
@@ -98,6 +107,12 @@ public class HiddenCodeServlet extends HttpServlet {
                         .orElse(before)
                 : before;
         show(after.seenIn(visit.browserSecret()), attempt, request, response);
+    }
+
+    private void keepTyped(String code, HttpServletRequest request, HttpServletResponse response) {
+        Optional.ofNullable(request.getParameter("inner"))
+                .flatMap(typed -> HiddenCodeUrl.ofTyped(code, typed))
+                .ifPresent(link -> cookies.keep(link, request, response));
     }
 
     /** Empty when the request has been answered. */

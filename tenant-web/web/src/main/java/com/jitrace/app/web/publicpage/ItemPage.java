@@ -13,7 +13,9 @@ import com.jitrace.app.extension.PackPageSection;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductTexts;
 import com.jitrace.app.goods.transport.EndedTransportQueries.LastPosition;
+import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.text.Texts;
+import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,10 +43,10 @@ public final class ItemPage {
     private final Optional<ProductTexts> productWords;
     private final List<Shown> pictures;
     private final Optional<LastPosition> lastPosition;
-    private final boolean capScanned;
+    private final Optional<SecretText> scanned;
 
     ItemPage(Verdict verdict, ItemPageParameters asked, PackPageContent packs, BrandContent brand) {
-        this(verdict, asked, packs, brand, Optional.empty(), false);
+        this(verdict, asked, packs, brand, Optional.empty(), Optional.empty());
     }
 
     ItemPage(
@@ -53,8 +55,8 @@ public final class ItemPage {
             PackPageContent packs,
             BrandContent brand,
             Optional<LastPosition> lastPosition,
-            boolean capScanned) {
-        this.capScanned = capScanned;
+            Optional<SecretText> scanned) {
+        this.scanned = scanned;
         this.lastPosition = lastPosition;
         this.brand = brand;
         this.verdict = verdict;
@@ -113,11 +115,16 @@ public final class ItemPage {
         return verdict.state().name();
     }
 
-    /** The address of the brand's logo, or "". */
-    public String logo() {
-        return brand.look().logo().isEmpty()
-                ? ""
-                : shown(brand.look().logo(), "").small();
+    public PageBand band() {
+        String logo = brand.look().logo();
+        return new PageBand(
+                productSection().look(),
+                logo.isEmpty() ? "" : shown(logo, "").small(),
+                brandName(),
+                firstPicture().orElse(""),
+                isKnown() ? title() : "",
+                productSection().language(),
+                subtitle());
     }
 
     public String colour() {
@@ -191,7 +198,7 @@ public final class ItemPage {
 
     /** Whether this browser has just scanned a hidden code for the item. */
     public boolean isCapScanned() {
-        return capScanned;
+        return scanned.isPresent();
     }
 
     public String brandName() {
@@ -294,7 +301,7 @@ public final class ItemPage {
     }
 
     public VerdictCard card() {
-        return new VerdictCard(this, wording, asked, capScanned);
+        return new VerdictCard(this, wording, asked, isCapScanned());
     }
 
     public ItemOpenedButtonSection sealSection() {
@@ -302,7 +309,7 @@ public final class ItemPage {
     }
 
     public OwnerAppLinks owning() {
-        return new OwnerAppLinks(verdict, wording, brand.hasHiddenCode());
+        return new OwnerAppLinks(verdict, wording, brand.hasHiddenCode(), scanned);
     }
 
     public ConsumerPlaceForm place() {
@@ -317,6 +324,10 @@ public final class ItemPage {
     public String shareByMail() {
         return "mailto:?subject=" + ItemPageParameters.encoded(title()) + "&body="
                 + ItemPageParameters.encoded(shared());
+    }
+
+    Optional<ProblemReportUrl> reportSentBy(HttpServletRequest browser) {
+        return ProblemReportCookie.find(browser, asked.address(), verdict.code(), verdict.serial());
     }
 
     public String reference() {

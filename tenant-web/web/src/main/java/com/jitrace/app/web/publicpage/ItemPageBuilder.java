@@ -4,6 +4,7 @@ import com.jitrace.app.consumer.page.BrandContent;
 import com.jitrace.app.consumer.page.BrandContentReader;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictPackCaller;
+import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.passport.reading.PartPassportFinder;
 import com.jitrace.app.passport.reading.PublicPassportService;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /** Combines a verdict, the brand's own text, its shops and the sections of industry packs into a page. */
 @ApplicationScoped
@@ -41,14 +43,10 @@ class ItemPageBuilder {
     }
 
     ItemPage page(Verdict verdict, ItemPageParameters asked, HttpServletRequest request) {
-        return page(
-                verdict,
-                asked,
-                ItemServlet.languages(request),
-                HiddenCodeCookies.scanned(request, verdict.code()).isPresent());
+        return page(verdict, asked, ItemServlet.languages(request), HiddenCodeCookies.scanned(request, verdict.code()));
     }
 
-    ItemPage page(Verdict verdict, ItemPageParameters asked, List<Locale> languages, boolean capScanned) {
+    ItemPage page(Verdict verdict, ItemPageParameters asked, List<Locale> languages, Optional<SecretText> scanned) {
         return new ItemPage(
                 verdict,
                 asked,
@@ -62,7 +60,7 @@ class ItemPageBuilder {
                                         .orElse(Map.of())),
                 brandContentReader.of(verdict, asked.text()),
                 brandContentReader.lastPosition(verdict),
-                capScanned);
+                scanned);
     }
 
     /** The page of a sample, with what the signed-in brand has typed. */
@@ -82,6 +80,9 @@ class ItemPageBuilder {
 
     void answer(ItemPage page, HttpServletRequest request, HttpServletResponse response) throws IOException {
         response.setHeader("Content-Language", page.text().language().tag());
-        templates.answer("item.jte", Map.of("page", page), request, response);
+        String ownReport = page.reportSentBy(request)
+                .map(report -> report.statusLinkIn(page.text().language()))
+                .orElse("");
+        templates.answer("item.jte", Map.of("page", page, "ownReport", ownReport), request, response);
     }
 }

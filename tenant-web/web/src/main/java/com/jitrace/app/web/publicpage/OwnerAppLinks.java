@@ -5,13 +5,20 @@ import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.text.Texts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** The ways from a verdict's page into the app for owners. */
-public record OwnerAppLinks(Verdict verdict, VerdictWording wording, boolean hasHiddenCode) {
+/**
+ * The ways from a verdict's page into the app for owners.
+ *
+ * @param scanned the hidden code that this browser has just scanned or typed
+ */
+public record OwnerAppLinks(
+        Verdict verdict, VerdictWording wording, boolean hasHiddenCode, Optional<SecretText> scanned) {
     /** The buyer of an unreleased item cannot register it, but can tell the brand there. */
     public boolean claimable() {
         return verdict.state() == VerdictState.NOT_RELEASED
@@ -27,6 +34,11 @@ public record OwnerAppLinks(Verdict verdict, VerdictWording wording, boolean has
 
     public String link(String screen) {
         return "/m/?lang=" + wording.text().language().tag() + "#" + screen + "/" + verdict.code();
+    }
+
+    /** The hidden code follows {@code #}, so it is in no request. No cookie can bring it, because the app may be on another host. */
+    public String claimLink() {
+        return link("claim") + scanned.map(code -> "//" + code.reveal()).orElse("");
     }
 
     /** The numbers by which a buyer tells that a proof link is for this item. */

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
+import com.jitrace.app.goods.catalogue.BrandAppearance;
 import com.jitrace.app.passport.reading.PassportTranslator;
 import com.jitrace.app.passport.reading.PublicPassportService;
 import com.jitrace.app.passport.subject.PassportGranularity;
@@ -16,16 +17,19 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
  * What passport.jte shows.
  *
+ * @param item the page of the item, for an item's passport
  * @param at the time that was asked for
  * @param key the accepted access key, which the page's forms send again; or ""
  */
 public record PassportPage(
         Passport passport,
+        Optional<ItemPage> item,
         List<PassportVersionRepository.Revision> history,
         Texts texts,
         PassportTranslator.PassportWords words,
@@ -41,6 +45,24 @@ public record PassportPage(
 
     public String title() {
         return words.label(passport.newest().schema().title(texts.language()));
+    }
+
+    /** The product comes first, as on the item's page. */
+    public PageBand band() {
+        return item.map(ItemPage::band)
+                .orElseGet(() -> new PageBand(
+                        BrandAppearance.PLAIN,
+                        "",
+                        passport.brandName(),
+                        "",
+                        passport.subject().productName(),
+                        null,
+                        ""));
+    }
+
+    /** None or one: the verdict of the item, if it warns. The passport of a recalled battery must not look like any other. */
+    public List<VerdictCard> warning() {
+        return item.filter(ItemPage::warns).map(ItemPage::card).stream().toList();
     }
 
     public String about() {

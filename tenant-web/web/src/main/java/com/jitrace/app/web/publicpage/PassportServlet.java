@@ -1,10 +1,14 @@
 package com.jitrace.app.web.publicpage;
 
+import com.jitrace.app.consumer.verification.VerdictService;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.passport.format.DppJson;
 import com.jitrace.app.passport.reading.PassportReadResult;
 import com.jitrace.app.passport.reading.PassportTranslator;
 import com.jitrace.app.passport.reading.PublicPassportService;
+import com.jitrace.app.passport.subject.PassportGranularity;
+import com.jitrace.app.passport.version.Passport;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.template.Templates;
 import jakarta.inject.Inject;
@@ -30,6 +34,8 @@ public class PassportServlet extends HttpServlet {
     private final transient Templates templates;
     private final transient BaseUrl base;
     private final transient PassportTranslator passportTranslator;
+    private final transient VerdictService verdictService;
+    private final transient ItemPageBuilder itemPageBuilder;
 
     @Inject
     public PassportServlet(
@@ -37,7 +43,11 @@ public class PassportServlet extends HttpServlet {
             ProofOfWorkGuard proofOfWorkGuard,
             Templates templates,
             BaseUrl base,
-            PassportTranslator passportTranslator) {
+            PassportTranslator passportTranslator,
+            VerdictService verdictService,
+            ItemPageBuilder itemPageBuilder) {
+        this.verdictService = verdictService;
+        this.itemPageBuilder = itemPageBuilder;
         this.passportTranslator = passportTranslator;
         this.publicPassportService = publicPassportService;
         this.proofOfWorkGuard = proofOfWorkGuard;
@@ -70,30 +80,10 @@ public class PassportServlet extends HttpServlet {
         response.setHeader("Vary", "Accept, Accept-Language");
         switch (publicPassportService.read(request.getRequestURI(), at, key)) {
             case PassportReadResult.Shown shown ->
-                show(
-                        request,
-                        response,
-                        new PassportPage(
-                                shown.passport(),
-                                publicPassportService.history(shown.passport()),
-                                texts,
-                                passportTranslator.of(shown.passport(), texts.language()),
-                                at,
-                                key,
-                                false));
+                show(request, response, page(shown.passport(), request, at, key, false));
             case PassportReadResult.KeyRefused refused -> {
                 response.setStatus(HttpServletResponse.SC_FORBIDDEN);
-                show(
-                        request,
-                        response,
-                        new PassportPage(
-                                refused.publicShare(),
-                                publicPassportService.history(refused.publicShare()),
-                                texts,
-                                passportTranslator.of(refused.publicShare(), texts.language()),
-                                at,
-                                "",
-                                true));
+                show(request, response, page(refused.publicShare(), request, at, "", true));
             }
             case PassportReadResult.UnknownCode unknown -> {
                 if (!proofOfWorkGuard.turnedAway(
@@ -103,6 +93,32 @@ public class PassportServlet extends HttpServlet {
             }
             case PassportReadResult.NoPassport none -> notFound(request, response, texts);
         }
+    }
+
+    private PassportPage page(Passport passport, HttpServletRequest request, long at, String key, boolean keyRefused) {
+        Texts texts = ItemServlet.texts(request);
+        return new PassportPage(
+                passport,
+                ItemPageAddress.ofPath(passport.subject().identifier().path())
+                        .filter(any -> passport.subject().granularity() == PassportGranularity.ITEM)
+                        .filter(any -> !ItemServlet.wantsJson(request))
+                        .map(address -> itemPage(address, request)),
+                publicPassportService.history(passport),
+                texts,
+                passportTranslator.of(passport, texts.language()),
+                at,
+                key,
+                keyRefused);
+    }
+
+    /** Reading a passport is no check of its item, so none is counted. */
+    private ItemPage itemPage(ItemPageAddress address, HttpServletRequest request) {
+        return itemPageBuilder.page(
+                verdictService
+                        .verifyToProve(address.gtin(), address.serial(), CheckLocation.NONE)
+                        .verdict(),
+                ItemPageParameters.of(address, base.value(), ItemServlet.texts(request), any -> null),
+                request);
     }
 
     private void show(HttpServletRequest request, HttpServletResponse response, PassportPage page) throws IOException {

@@ -26,6 +26,9 @@ public final class ProblemReportFormPage {
     private String region = "";
     private String city = "";
     private CheckLocation proposed = CheckLocation.NONE;
+    private String earlier = "";
+    private boolean photosAskedAgain;
+    private boolean answerMailed;
 
     ProblemReportFormPage(ProblemReportUrl address, Language language) {
         this.address = address;
@@ -38,7 +41,28 @@ public final class ProblemReportFormPage {
         this.kind = kind;
     }
 
-    void show(ProblemReport report) {
+    /** Leads to the report that this browser has sent about the item before. */
+    void follow(ProblemReportUrl sent) {
+        earlier = sent.statusLinkIn(text.language());
+    }
+
+    /** The link to that report, or "". */
+    public String earlier() {
+        return earlier;
+    }
+
+    /** A page cannot fill in a file, so a browser without scripts loses the photos of a refused form. */
+    void askAgainForPhotos(boolean sent) {
+        photosAskedAgain = sent;
+    }
+
+    public boolean isPhotosAskedAgain() {
+        return photosAskedAgain;
+    }
+
+    /** @param answerMailed whether the report's contact gets the answer by mail */
+    void show(ProblemReport report, boolean answerMailed) {
+        this.answerMailed = answerMailed;
         this.report = report;
         this.kind = report.words().kind();
     }
@@ -113,8 +137,11 @@ public final class ProblemReportFormPage {
                 && report.contact().isEmpty();
     }
 
-    /** Who has the stored report, as a sentence. */
+    /** Who has the stored report, or that it is answered. */
     public String keeper() {
+        if (!answer().isEmpty()) {
+            return text.say("report.answered");
+        }
         return text.say(report == null || report.productId().isEmpty() ? "report.kept-by-operators" : "report.kept");
     }
 
@@ -124,6 +151,11 @@ public final class ProblemReportFormPage {
 
     public boolean isReachable() {
         return report != null && !report.contact().isEmpty();
+    }
+
+    /** What becomes of the contact that was left. */
+    public String contactUse() {
+        return text.say(answerMailed ? "report.reachable.mail" : "report.reachable");
     }
 
     public String details() {

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportAnswerMailTask;
 import com.jitrace.app.consumer.report.ProblemReportDescription;
 import com.jitrace.app.consumer.report.ProblemReportKind;
 import com.jitrace.app.consumer.report.ProblemReportService;
@@ -26,14 +27,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Takes a consumer's report in three steps, without a script, cookie or account: the kind of problem; photos and place; contact data. The second
+ * Takes a consumer's report in three steps, without a script or an account: the kind of problem; photos and place; contact data. The second
  * step stores the report and answers with its status page, which has a secret link. The third step is on that page and optional.
  */
 @WebServlet("/report/*")
-@MultipartConfig(
-        maxFileSize = ProblemReportServlet.PHOTO_BYTES_MAX,
-        maxRequestSize = 10L << 20,
-        fileSizeThreshold = 1 << 20)
+// the security filter limits the size of the request
+@MultipartConfig(fileSizeThreshold = 1 << 20)
 public class ProblemReportServlet extends HttpServlet {
     static final int PHOTO_BYTES_MAX = 8 << 20;
     private static final long serialVersionUID = 1L;
@@ -44,13 +43,19 @@ public class ProblemReportServlet extends HttpServlet {
     private final transient VerdictSnapshotService verdictSnapshotService;
     private final transient AnonymousRateLimits rateLimits;
     private final transient ReportPdfServer papers;
+    private final transient ProblemReportCookie cookie;
+    private final transient ProblemReportAnswerMailTask answerMailTask;
 
     @Inject
     public ProblemReportServlet(
             ProblemReportService problemReportService,
             VerdictSnapshotService verdictSnapshotService,
             AnonymousRateLimits rateLimits,
-            ReportPdfServer papers) {
+            ReportPdfServer papers,
+            ProblemReportCookie cookie,
+            ProblemReportAnswerMailTask answerMailTask) {
+        this.cookie = cookie;
+        this.answerMailTask = answerMailTask;
         this.problemReportService = problemReportService;
         this.verdictSnapshotService = verdictSnapshotService;
         this.rateLimits = rateLimits;
@@ -67,6 +72,7 @@ public class ProblemReportServlet extends HttpServlet {
             ProblemReportFormPage page = new ProblemReportFormPage(address.get(), ItemServlet.chosen(request));
             ProblemReportKind.named(text(request, "kind")).ifPresent(page::about);
             page.propose(ItemPageParameters.locationIn(request::getParameter));
+            ProblemReportCookie.find(request, address.get().code()).ifPresent(page::follow);
             show(request, response, page);
         } else {
             showStored(request, response, address.get());
@@ -87,6 +93,7 @@ public class ProblemReportServlet extends HttpServlet {
             if (!text(request, "erase").isEmpty()) {
                 problemReportService.erase(
                         address.get().subject(""), address.get().token());
+                cookie.forget(address.get(), request, response);
             }
             showStored(request, response, address.get());
         }
@@ -119,7 +126,7 @@ public class ProblemReportServlet extends HttpServlet {
             return;
         }
         ProblemReportFormPage page = new ProblemReportFormPage(address, ItemServlet.chosen(request));
-        page.show(report.get());
+        page.show(report.get(), answerMailTask.canReach(report.get()));
         page.refuse(faults);
         show(request, response, page);
     }
@@ -136,6 +143,8 @@ public class ProblemReportServlet extends HttpServlet {
         }
         page.about(kind.get());
         page.type(text(request, "details"), text(request, "shop"), text(request, "region"), text(request, "city"));
+        List<byte[]> photos = photos(request);
+        page.askAgainForPhotos(!photos.isEmpty());
         Optional<ReportedPlace> place = ReportedPlace.read(text(request, "region"), text(request, "city"));
         if (place.isEmpty()) {
             page.refuse(List.of("report.region-unknown"));
@@ -165,8 +174,7 @@ public class ProblemReportServlet extends HttpServlet {
                 ItemServlet.visit(request));
         ProblemReportService.Outcome outcome;
         try {
-            outcome = problemReportService.report(
-                    address.subject(fixed.seen()), words, photos(request), fixed.answered());
+            outcome = problemReportService.report(address.subject(fixed.seen()), words, photos, fixed.answered());
         } catch (NoFreeSlotException busy) {
             page.refuse(List.of("server.busy"));
             response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
@@ -175,7 +183,9 @@ public class ProblemReportServlet extends HttpServlet {
             return;
         }
         if (outcome instanceof ProblemReportService.Reported kept) {
-            showStatus(request, response, new ProblemReportUrl(address.code(), kept.token(), false), List.of());
+            ProblemReportUrl stored = new ProblemReportUrl(address.code(), kept.token(), false);
+            cookie.remember(stored, request, response);
+            showStatus(request, response, stored, List.of());
         } else {
             page.refuse(((ProblemReportService.NotReported) outcome).codes());
             response.setStatus(UNPROCESSABLE);
@@ -185,7 +195,8 @@ public class ProblemReportServlet extends HttpServlet {
 
     private void reach(HttpServletRequest request, HttpServletResponse response, ProblemReportUrl address)
             throws ServletException, IOException {
-        boolean stored = problemReportService.reach(address.subject(""), address.token(), text(request, "contact"));
+        boolean stored = problemReportService.reach(
+                address.subject(""), address.token(), text(request, "contact"), ItemServlet.chosen(request));
         if (!stored) {
             response.setStatus(UNPROCESSABLE);
         }

@@ -2,6 +2,7 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.organisation.link.SecretLinkPurpose;
+import com.jitrace.app.text.Language;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -47,6 +48,10 @@ public record ProblemReportUrl(ItemPageAddress code, String token, boolean paper
 
     public String statusLink() {
         return path() + SecretLinkPurpose.PROBLEM_REPORT.address(token);
+    }
+
+    String statusLinkIn(Language language) {
+        return statusPath() + "?lang=" + language.tag() + "#" + token;
     }
 
     public String paperLink() {

@@ -75,7 +75,7 @@ public final class VerdictCard {
 
     /** What the record says of a sale and its owner, as far as the headline does not. */
     public String sale() {
-        return String.join(" ", wording.aboutTheSale());
+        return String.join(text.betweenSentences(), wording.aboutTheSale());
     }
 
     public Button button() {
@@ -113,7 +113,7 @@ public final class VerdictCard {
         return new Button(
                 "claim",
                 text.say(wording.verdict().state() == VerdictState.SOLD ? "owning.certificate" : "owning.bought"),
-                page.owning().link("claim"));
+                page.owning().claimLink());
     }
 
     public Button another() {

@@ -19,6 +19,9 @@ final class RequestBodySizeRule implements HttpRequestGuard {
     /** A video with the form that contains it. */
     static final long MEDIA_FORM_BYTES_MAX = 51L << 20;
 
+    /** Three photos of the largest size, with the form that contains them. */
+    static final long REPORT_FORM_BYTES_MAX = 25L << 20;
+
     static final long DEFAULT_BYTES_MAX = 64L << 10;
 
     /** These pages take a video or a ZIP file. */
@@ -68,7 +71,10 @@ final class RequestBodySizeRule implements HttpRequestGuard {
         if (upload && (WITH_LARGE_FILES.contains(path) || path.startsWith(SupplierUploadLinkService.PATH))) {
             return MEDIA_FORM_BYTES_MAX;
         }
-        if (upload && (path.startsWith("/console/") || path.startsWith("/report/"))) {
+        if (upload && path.startsWith("/report/")) {
+            return REPORT_FORM_BYTES_MAX;
+        }
+        if (upload && path.startsWith("/console/")) {
             return UPLOAD_BYTES_MAX;
         }
         return path.startsWith("/console/") || path.startsWith("/api/") ? FORM_BYTES_MAX : DEFAULT_BYTES_MAX;

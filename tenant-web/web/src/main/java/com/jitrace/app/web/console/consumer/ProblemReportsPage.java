@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.consumer;
 
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportAnswerMailTask;
 import com.jitrace.app.consumer.report.ProblemReportFilter;
 import com.jitrace.app.consumer.report.ProblemReportHandlingService;
 import com.jitrace.app.consumer.report.ProblemReportKind;
@@ -31,6 +32,7 @@ public class ProblemReportsPage {
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
     private final Clock clock;
+    private final ProblemReportAnswerMailTask answerMailTask;
     private String commonAnswer = "";
     private @Nullable Optional<ProblemReport> chosen;
     private @Nullable String answer;
@@ -41,7 +43,9 @@ public class ProblemReportsPage {
             CurrentUser user,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext,
-            Clock clock) {
+            Clock clock,
+            ProblemReportAnswerMailTask answerMailTask) {
+        this.answerMailTask = answerMailTask;
         this.pageAddress = pageAddress;
         this.clock = clock;
         this.problemReportHandlingService = problemReportHandlingService;
@@ -184,6 +188,14 @@ public class ProblemReportsPage {
 
     public String contact() {
         return chosen().map(ProblemReport::contact).orElse("");
+    }
+
+    /** Says who tells the contact of the answer; "" without a contact. */
+    public String contactAdvice() {
+        return chosen().filter(report -> !report.contact().isEmpty())
+                .map(report -> consolePageContext.say(
+                        answerMailTask.canReach(report) ? "reports.contact-mailed" : "reports.contact-by-hand"))
+                .orElse("");
     }
 
     public List<String> photos() {

@@ -57,6 +57,11 @@ public record OwnableItemResponse(
         @Schema(description = "Not in a certificate's check: the item's code")
         Optional<String> code,
 
+        @Schema(
+                description =
+                        "Not in a certificate's check: the city or region in which the item was opened, like CN-4405")
+        Optional<String> openedIn,
+
         @Schema(description = "Not in a certificate's check: whether the chain lets an owner give an item up")
         Optional<Boolean> returnable,
 
