@@ -24,39 +24,38 @@
   <p>${text.say("tour.lead")}</p>
   @for(var why : tour.whyIncomplete().stream().toList())<p class="step">${text.say(why)}</p>@endfor
   <p id="failed" class="step" role="alert" hidden><a href="/console/">${text.say("tour.failed")}</a></p>
-  <h2>${text.say("tour.stories")}</h2>
   <div class="stories">
-    @for(var story : tour.stories())
-      <section class="card" data-testid="story-${story.id()}">
-        <h3>${text.say("tour." + story.id())}</h3>
-        <p>${text.say("tour." + story.id() + ".how")}</p>
-        @if(!story.code().isEmpty())<p><code>${story.code()}</code></p>@endif
-        <div class="doors">
-          @if(!story.page().isEmpty())<a class="button" href="${story.page()}">${text.say("tour.as-consumer")}</a>@endif
-          @for(var door : story.door().stream().toList())
-            @template.door(door, text.say("tour.as", text.say("tour.role." + door.role())))
-          @endfor
-        </div>
-      </section>
-    @endfor
+    @for(var story : tour.stories(text.language()))@template.story(text, story)@endfor
   </div>
-  <h2>${text.say("tour.states")}</h2>
-  <p>${text.say("tour.states.how")}</p>
-  <div class="samples">
-    @for(var sample : tour.samples())
-      <a class="card" href="${sample.page()}"><img src="${sample.picture()}" alt="" />${text.say("tour.state." + sample.state())}</a>
-    @endfor
-  </div>
-  <h2>${text.say("tour.roles")}</h2>
-  <div class="doors">
-    @for(var door : tour.doors())
-      @template.door(door, text.say("tour.role." + door.role()))
-    @endfor
-  </div>
-  <h2>${text.say("tour.audit")}</h2>
-  <p>${text.say("tour.audit.how")}</p>
-  <p class="commands" data-testid="audit-commands"><code>${tour.auditCommands()}</code></p>
-  <p><a href="/demo?json=1">${text.say("tour.json")}</a></p>
+  <details>
+    <summary data-testid="examples">${text.say("tour.examples")}</summary>
+    <div class="stories">
+      @for(var story : tour.examples(text.language()))@template.story(text, story)@endfor
+    </div>
+  </details>
+  <details>
+    <summary>${text.say("tour.states")}</summary>
+    <p>${text.say("tour.states.how")}</p>
+    <div class="samples">
+      @for(var sample : tour.samples())
+        <a class="card" href="${sample.page()}"><img src="${sample.picture()}" alt="" />${text.say("tour.state." + sample.state())}</a>
+      @endfor
+    </div>
+  </details>
+  <details>
+    <summary data-testid="roles">${text.say("tour.roles")}</summary>
+    <div class="doors">
+      @for(var door : tour.doors())
+        @template.door(door, text.say("tour.role." + door.role()))
+      @endfor
+    </div>
+    <p><a href="/demo?json=1">${text.say("tour.json")}</a></p>
+  </details>
+  <details>
+    <summary>${text.say("tour.audit")}</summary>
+    <p>${text.say("tour.audit.how")}</p>
+    <p class="commands" data-testid="audit-commands"><code>${tour.auditCommands()}</code></p>
+  </details>
 </main>
 </body>
 </html>

@@ -8,23 +8,8 @@ import java.util.List;
 
 /** The demo must have parts for everything that the README suggests to try. */
 public record DemoPartsWalk(SharedSite site) {
-    public void partsWaitAtTheGateAreBuiltInAndAreTraced() {
-        Client clerk = Client.of(site.url(), "brand-clerk");
-        String gate = clerk.get("/api/v1/gates").asJsonArray().getJsonObject(0).getString("id");
-        for (String arriving : codes("ARRIVING")) {
-            String answer = clerk.tell("/api/v1/gates/" + gate + "/scans", "{\"code\":\"" + arriving + "\"}")
-                    .body();
-            assertThat(answer).contains("\"decision\":\"ACCEPT\"");
-        }
-
+    public void partsAreTracedBothWays() {
         Client brand = Client.of(site.url(), "brand-admin");
-        List<String> stock = codes("IN_STOCK");
-        String bottleAndCork = "[\"" + stock.get(1) + "\",\"" + stock.get(stock.size() - 1) + "\"]";
-        brand.postFinal(
-                "/api/v1/assemblies",
-                "{\"item\":\"" + codes("TO_ASSEMBLE").get(0) + "\",\"parts\":" + bottleAndCork
-                        + ",\"region\":\"FR-GES\"}");
-
         assertThat(brand.text("/api/v1/trace/back?of=" + codes("ASSEMBLED").get(0)))
                 .contains("Magnum bottle", "Natural cork 49");
         assertThat(brand.text("/api/v1/trace/forward?of=" + codes("BUILT_IN").get(0)))

@@ -70,7 +70,7 @@ final class SharedProduct implements AutoCloseable {
     }
 
     private boolean hasParts() {
-        return !Client.demo(demo.url()).getJsonArray("parts").isEmpty();
+        return Client.demo(demo.url()).getJsonArray("parts").toString().contains("TO_ASSEMBLE");
     }
 
     DemoSite demo() {

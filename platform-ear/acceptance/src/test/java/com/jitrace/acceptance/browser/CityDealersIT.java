@@ -25,8 +25,10 @@ class CityDealersIT {
         String url = site.url();
         try (Desk desk = Desk.stranger(() -> url, site.browser(), "/demo/tour?lang=zh-CN")) {
             Page page = desk.shown("cities-tour").page();
-            String bottle = url + page.getByTestId("story-cities").locator("a").getAttribute("href") + "&lang=zh-CN";
-            page.getByTestId("story-cities").locator("button").click();
+            String bottle =
+                    url + page.getByTestId("baijiu.diverted").locator("a").getAttribute("href");
+            page.getByTestId("examples").click();
+            page.getByTestId("gifts.brand").locator("button").click();
             page.waitForURL("**/console/flows.xhtml");
             page.navigate(url + "/console/flows.xhtml?lang=zh-CN");
             assertThat(desk.shown("cities-map").page().locator("main")).containsText("汕头示例商贸");

@@ -80,15 +80,8 @@ class GuidePicturesIT {
             String verdict = image(phone.page());
             brand.page().setViewportSize(MAP_WIDTH, HEIGHT);
             PageReadiness.await(brand.open("flows").page());
-            Locator story = tour.page().getByTestId("story-owner");
-            phone.open(story.locator("a").getAttribute("href"))
-                    .page()
-                    .getByText("I bought this")
-                    .first()
-                    .click();
-            phone.sees("claim.scratch")
-                    .type("inner", story.locator("code").innerText())
-                    .tap("claim.go", "next");
+            phone.open(tour.page().getByTestId("wine.own").locator("a").getAttribute("href"))
+                    .tap("claim", "next");
             phone.tap("yours.see").read("certificate");
 
             Page sheet = tour.page().context().newPage();

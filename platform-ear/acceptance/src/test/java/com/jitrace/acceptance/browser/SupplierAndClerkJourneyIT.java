@@ -89,6 +89,6 @@ class SupplierAndClerkJourneyIT {
 
     @Test
     void theDemoHasPartsToTry() {
-        new DemoPartsWalk(site).partsWaitAtTheGateAreBuiltInAndAreTraced();
+        new DemoPartsWalk(site).partsAreTracedBothWays();
     }
 }

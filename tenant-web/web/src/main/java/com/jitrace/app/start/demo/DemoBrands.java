@@ -1,6 +1,7 @@
 package com.jitrace.app.start.demo;
 
 import com.jitrace.app.extension.PackDescription;
+import com.jitrace.app.organisation.tenancy.Organisation;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -13,6 +14,7 @@ class DemoBrands {
     private final DemoPacks packs;
     private final DemoTiers tiers;
     private final DemoDistillery distillery;
+    private final DemoPumps pumps;
 
     @Inject
     DemoBrands(
@@ -20,7 +22,9 @@ class DemoBrands {
             DemoAdmission admission,
             DemoPacks packs,
             DemoTiers tiers,
-            DemoDistillery distillery) {
+            DemoDistillery distillery,
+            DemoPumps pumps) {
+        this.pumps = pumps;
         this.place = place;
         this.admission = admission;
         this.packs = packs;
@@ -46,6 +50,18 @@ class DemoBrands {
         }
     }
 
+    void makePumps(DemoFile demo, DemoChainWaiter demoChainWaiter, DemoProgress progress) {
+        if (place.parts() && demo.part(DemoPumps.UNTESTED).isEmpty()) {
+            progress.say("pumps with an own rule");
+            demoChainWaiter.untilOpen();
+            pumps.make(demo, admitIndustries(demoChainWaiter), demoChainWaiter);
+        }
+    }
+
+    private Organisation admitIndustries(DemoChainWaiter demoChainWaiter) {
+        return admission.admitBrand("Example Industries", "industries.example", "9527310", demoChainWaiter);
+    }
+
     /** The examples of the one pack that the tour shows. */
     void makePassport(DemoFile demo, DemoChainWaiter demoChainWaiter, DemoProgress progress) {
         List<PackDescription> shown = missingPacks(demo).stream()
@@ -69,10 +85,6 @@ class DemoBrands {
 
     private void make(DemoFile demo, List<PackDescription> some, DemoChainWaiter demoChainWaiter) {
         demoChainWaiter.untilOpen();
-        packs.make(
-                demo,
-                admission.admitBrand("Example Industries", "industries.example", "9527310", demoChainWaiter),
-                some,
-                demoChainWaiter);
+        packs.make(demo, admitIndustries(demoChainWaiter), some, demoChainWaiter);
     }
 }

@@ -15,12 +15,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Three weeks of consumers' checks of the demo's baijiu: in each dealer's own city, diverted bottles in Shenzhen, and a few gifts. */
+/** Three weeks of consumers' checks of the demo's baijiu: in each dealer's own city, diverted bottles in Shenzhen, a few gifts, and a copied code. */
 @ApplicationScoped
 class DemoCityChecks {
     /** Beijing, Shanghai, Xi'an, Wuhan and Hangzhou. */
     static final List<String> GIFT_CITIES = List.of("CN-BJ", "CN-SH", "CN-6101", "CN-4201", "CN-3301");
 
+    /** The bottle whose code is copied. */
+    static final int COPIED = DemoDealer.SHENZHEN.lastBottle();
+
+    private static final int CHECKS_OF_COPIES = 15;
     private static final int AT_HOME = 20;
     private static final int DIVERTED = 40;
     private static final int DAYS = 21;
@@ -50,19 +54,26 @@ class DemoCityChecks {
         for (int i = 0; i < GIFT_CITIES.size(); i++) {
             checks.add(check(codes, DemoDealer.ZHENGZHOU.firstBottle() + AT_HOME + i, GIFT_CITIES.get(i)));
         }
+        for (int i = 0; i < CHECKS_OF_COPIES; i++) {
+            checks.add(check(codes.get(COPIED), codes.size() + i, GIFT_CITIES.get(i % GIFT_CITIES.size())));
+        }
         checks.sort(Comparator.comparingLong(CountedCheck::epochDay));
         consumerCheckRecorder.store(brand, checks);
     }
 
-    /** Each check comes from a network of its own. */
     private CountedCheck check(List<String> codes, int bottle, String city) {
+        return check(codes.get(bottle), bottle, city);
+    }
+
+    /** @param consumer a number, which gives the check its day and a network of its own */
+    private CountedCheck check(String code, int consumer, String city) {
         CheckLocation location = CheckLocation.located(List.of(city));
         return new CountedCheck(
-                verdictService.look(codes.get(bottle)).checked().orElseThrow(),
-                Duration.ofMillis(clock.millis()).toDays() - bottle % DAYS,
+                verdictService.look(code).checked().orElseThrow(),
+                Duration.ofMillis(clock.millis()).toDays() - consumer % DAYS,
                 new CheckCountIncrement.Reader(location.region()),
                 "",
-                SourceNetwork.of("2001:db8:" + Integer.toHexString(bottle) + "::1"),
+                SourceNetwork.of("2001:db8:" + Integer.toHexString(consumer) + "::1"),
                 location);
     }
 }

@@ -74,18 +74,20 @@ public class DemoDataSeeder {
                 after(founded, threads, "tiers", () -> brands.makeTiers(tiers, demoChainWaiter, progress)),
                 after(founded, threads, "brands", () -> {
                     brands.makeDistillery(distillery, demoChainWaiter, progress);
+                    brands.makePumps(packs, demoChainWaiter, progress);
                     brands.makePassport(packs, demoChainWaiter, progress);
                 }));
         threads.start("demo", () -> {
             complete(founded, () -> succeeds(() -> foundOperator(wine, progress)));
-            boolean whole = founded.join() && succeeds(() -> makeFirstBrand(wine, progress));
+            boolean whole = founded.join()
+                    && succeeds(() -> {
+                        makeFirstBrand(wine, progress);
+                        makeParts(wine, progress);
+                    });
             boolean othersWhole = others.stream().filter(DemoDataSeeder::await).count() == others.size();
             progress.say(whole && othersWhole ? DemoProgress.READY : DemoProgress.INCOMPLETE);
             if (whole && !Thread.currentThread().isInterrupted()) {
-                succeeds(() -> {
-                    makeParts(wine);
-                    brands.makePacks(packs, demoChainWaiter);
-                });
+                succeeds(() -> brands.makePacks(packs, demoChainWaiter));
             }
         });
     }
@@ -135,8 +137,9 @@ public class DemoDataSeeder {
         }
     }
 
-    private void makeParts(DemoFile demo) {
-        if (place.parts() && DemoParts.areMissing(demo)) {
+    private void makeParts(DemoFile demo, DemoProgress progress) {
+        if (place.parts() && demo.part("ASSEMBLED").isEmpty()) {
+            progress.say("corks from their supplier into a bottle");
             demoChainWaiter.untilOpen();
             DemoGoodsJourney.Cast cast = new DemoGoodsJourney.Cast(
                     organisationDirectory.named(BRAND).orElseThrow().id(),

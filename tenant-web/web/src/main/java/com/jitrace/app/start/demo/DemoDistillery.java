@@ -13,6 +13,8 @@ class DemoDistillery {
     static final String ADMIN = "baijiu-admin";
     static final String DIVERTED = "DIVERTED";
     static final String GIFT = "GIFT";
+    static final String IN_SHOP = "IN_SHOP";
+    static final String COPIED = "COPIED";
 
     private final DemoAccounts accounts;
     private final DemoDistilleryGoods goods;
@@ -37,6 +39,8 @@ class DemoDistillery {
         accounts.issueKeys(demo);
         list(demo, DIVERTED, rows.get(DemoDealer.SHANTOU.lastBottle()), DemoDealer.SHENZHEN.city());
         list(demo, GIFT, rows.get(DemoDealer.ZHENGZHOU.lastBottle()), DemoCityChecks.GIFT_CITIES.getFirst());
+        list(demo, IN_SHOP, rows.get(DemoDealer.SHANTOU.lastBottle() - 1), DemoDealer.SHANTOU.city());
+        list(demo, COPIED, rows.get(DemoCityChecks.COPIED), DemoDealer.SHENZHEN.city());
         demo.write();
     }
 

@@ -1,6 +1,8 @@
 package com.jitrace.app.start.demo;
 
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.code.CodeOrderService;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
 import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
@@ -17,7 +19,9 @@ import java.util.Optional;
 class DemoDistilleryGoods {
     private static final Optional<PlaceInput> DISTILLERY = Optional.of(new PlaceInput("CN-SC", "宜宾市"));
 
-    private final DemoSupplyingBrands demoSupplyingBrands;
+    private final DemoBottleProducts bottleProducts;
+    private final ProductCatalogue productCatalogue;
+    private final DemoCapVouchers capVouchers;
     private final CodeOrderService codeOrderService;
     private final MovementService movementService;
     private final DemoSilentPartner silent;
@@ -25,12 +29,16 @@ class DemoDistilleryGoods {
 
     @Inject
     DemoDistilleryGoods(
-            DemoSupplyingBrands demoSupplyingBrands,
+            DemoBottleProducts bottleProducts,
+            ProductCatalogue productCatalogue,
+            DemoCapVouchers capVouchers,
             CodeOrderService codeOrderService,
             MovementService movementService,
             DemoSilentPartner silent,
             SiteService siteService) {
-        this.demoSupplyingBrands = demoSupplyingBrands;
+        this.bottleProducts = bottleProducts;
+        this.productCatalogue = productCatalogue;
+        this.capVouchers = capVouchers;
         this.codeOrderService = codeOrderService;
         this.movementService = movementService;
         this.silent = silent;
@@ -40,21 +48,26 @@ class DemoDistilleryGoods {
     /** Returns the batch. */
     String supplyDealers(Organisation brand, DemoGoodsJourney.ChainWait done) {
         siteService.chooseZone("Asia/Shanghai");
-        String product = demoSupplyingBrands
-                .product(brand, 1, "示例窖藏 52度 500毫升", "浓香型白酒。演示用的虚构产品。", done)
-                .id();
+        String gtin = DemoSupplyingBrands.gtin(brand, 1);
+        bottleProducts.describeBaijiu(brand.id(), gtin, done);
+        String product =
+                productCatalogue.withGtin(brand.id(), gtin).orElseThrow().id();
         int bottles = DemoDealer.ALL.size() * DemoDealer.BOTTLES;
         String ref = DemoGoodsJourney.order(codeOrderService, brand.id(), product, bottles, done);
         DemoGoodsJourney.move(
                 brand.id(),
-                movementService.record(
-                        new ReleaseGoodsCommand(new GoodsSelection.Range(ref, 0, bottles - 1), "JC-0101", DISTILLERY)),
+                movementService.record(new ReleaseGoodsCommand(
+                        new GoodsSelection.Range(ref, 0, bottles - 1),
+                        Optional.of("JC-0101"),
+                        LotDates.of("2026-09-18", "", ""),
+                        DISTILLERY)),
                 done);
         for (DemoDealer dealer : DemoDealer.ALL) {
             String party = silent.partner(brand.id(), dealer.name(), dealer.city(), done);
             GoodsSelection.Range goods = new GoodsSelection.Range(ref, dealer.firstBottle(), dealer.lastBottle());
             silent.deliver(brand.id(), party, ref, new ShipGoodsCommand(goods, party, DISTILLERY), done);
         }
+        capVouchers.offer(product, ref);
         return ref;
     }
 }

@@ -122,6 +122,11 @@ final class DemoFile {
         return array;
     }
 
+    /** The first in this state. */
+    Optional<Part> part(String state) {
+        return parts.stream().filter(part -> part.state().equals(state)).findFirst();
+    }
+
     Optional<SignIn> signIn(String role) {
         return signIns.stream().filter(s -> s.role().equals(role)).findFirst();
     }

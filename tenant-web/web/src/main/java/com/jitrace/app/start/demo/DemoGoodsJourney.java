@@ -2,13 +2,11 @@ package com.jitrace.app.start.demo;
 
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
-import com.jitrace.app.goods.catalogue.ProductForm;
 import com.jitrace.app.goods.catalogue.ProductService;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.code.CodeCancellationService;
 import com.jitrace.app.goods.code.CodeOrderService;
-import com.jitrace.app.goods.media.MediaUploadService;
-import com.jitrace.app.goods.media.PictureService;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReceiveGoodsCommand;
 import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
@@ -28,11 +26,6 @@ import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.RecallScope;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -63,6 +56,7 @@ public class DemoGoodsJourney {
     private static final int RECALLED_CODES = 100;
     private static final int CANCELLED_FROM = 990;
     private static final PlaceInput REIMS = new PlaceInput("FR-GES", "Reims");
+    private static final LotDates BOTTLED = LotDates.of("2021-04-12", "", "");
     private static final PlaceInput HAMBURG = new PlaceInput("DE-HH", "Hamburg");
     private static final String UNKNOWN_BUT_WELL_FORMED = "ZZZZZ00000000000000";
 
@@ -82,10 +76,7 @@ public class DemoGoodsJourney {
     private DemoMonthOfChecks demoMonthOfChecks;
 
     @Inject
-    private PictureService pictureService;
-
-    @Inject
-    private MediaUploadService mediaUploadService;
+    private DemoBottleProducts bottleProducts;
 
     @Inject
     private RecallService recallService;
@@ -133,8 +124,8 @@ public class DemoGoodsJourney {
             done.untilFinal(cast.brand(), authorisationService.authorise(distributor, scope()));
             move(
                     cast.brand(),
-                    movementService.record(
-                            new ReleaseGoodsCommand(new GoodsSelection.Range(ref, 0, 899), Optional.of(REIMS))),
+                    movementService.record(new ReleaseGoodsCommand(
+                            new GoodsSelection.Range(ref, 0, 899), Optional.of("L2104"), BOTTLED, Optional.of(REIMS))),
                     done);
             move(
                     cast.brand(),
@@ -200,40 +191,13 @@ public class DemoGoodsJourney {
     }
 
     private List<Product> describe(Cast cast, ChainWait done) {
-        if (productService.take(csv("catalogue.csv")) instanceof ProductService.Described described
+        if (productService.take(DemoResources.text("catalogue.csv")) instanceof ProductService.Described described
                 && described.outboxId() > 0) {
             done.untilFinal(cast.brand(), described.outboxId());
         }
-        illustrate(cast, productCatalogue.all(cast.brand()).get(0), done);
+        bottleProducts.describeWine(
+                cast.brand(), productCatalogue.all(cast.brand()).get(0), done);
         return productCatalogue.all(cast.brand());
-    }
-
-    /** Adds a picture, signs and a vendor, with which a consumer can compare the item. */
-    private void illustrate(Cast cast, Product product, ChainWait done) {
-        if (!(pictureService.take(DemoPicture.bottle()) instanceof PictureService.Taken picture)) {
-            throw new IllegalStateException("the demo's picture was not taken");
-        }
-        if (!(mediaUploadService.take(new ByteArrayInputStream(DemoLeafletCreator.serving()))
-                instanceof MediaUploadService.Taken leaf)) {
-            throw new IllegalStateException("the demo's document was not taken");
-        }
-        ProductForm draft = new ProductForm(
-                product.gtin(),
-                product.name(),
-                product.sheet().description(),
-                product.sheet().attributes(),
-                List.of(picture.hash()),
-                List.of(
-                        "A mill is embossed in the glass below the neck.",
-                        "The capsule is dark red and ends in a gold ring.",
-                        "The mill on the label has four sails and no door."),
-                List.of(new ProductForm.Vendor(
-                        DemoDataSeeder.DISTRIBUTOR, "DE-HH", "Hamburg", "https://nordlicht.example/")),
-                List.of(),
-                List.of(new ProductForm.Media(leaf.hash(), DemoLeafletCreator.TITLE, "en")));
-        if (productService.take(draft) instanceof ProductService.Described described && described.outboxId() > 0) {
-            done.untilFinal(cast.brand(), described.outboxId());
-        }
     }
 
     /** Orders codes of a product, waits until they are certified, and returns the batch. */
@@ -282,16 +246,5 @@ public class DemoGoodsJourney {
 
     private void add(DemoFile demo, String state, String[] row, String query) {
         demo.items.add(new DemoFile.Item(state, row[3] + query, row[1], row[2], row[4]));
-    }
-
-    static String csv(String file) {
-        try (InputStream in = DemoGoodsJourney.class.getResourceAsStream(file)) {
-            if (in == null) {
-                throw new IllegalStateException("the demo's " + file + " is missing");
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

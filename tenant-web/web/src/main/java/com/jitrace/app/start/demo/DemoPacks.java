@@ -21,7 +21,7 @@ import java.util.logging.Logger;
 @ApplicationScoped
 class DemoPacks {
     private static final Logger LOG = Logger.getLogger(DemoPacks.class.getName());
-    private static final String ADMIN = "packs-admin";
+    static final String ADMIN = "packs-admin";
 
     private final InstalledPackRegistry installedPackRegistry;
     private final PackSettingsService packSettingsService;

@@ -48,7 +48,7 @@ public class DemoPartNumberSetup {
 
     /** @param supplier the party that makes bottles and corks */
     Products draw(DemoGoodsJourney.Cast cast, String supplier, DemoGoodsJourney.ChainWait done) {
-        if (productService.take(DemoGoodsJourney.csv("cellar.csv")) instanceof ProductService.Described described
+        if (productService.take(DemoResources.text("cellar.csv")) instanceof ProductService.Described described
                 && described.outboxId() > 0) {
             done.untilFinal(cast.brand(), described.outboxId());
         }

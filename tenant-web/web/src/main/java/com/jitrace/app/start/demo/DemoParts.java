@@ -72,10 +72,6 @@ public class DemoParts {
         this.organisationDirectory = organisationDirectory;
     }
 
-    static boolean areMissing(DemoFile demo) {
-        return demo.parts.stream().noneMatch(part -> part.state().equals("ASSEMBLED"));
-    }
-
     void make(
             DemoFile demo,
             DemoGoodsJourney.Cast cast,

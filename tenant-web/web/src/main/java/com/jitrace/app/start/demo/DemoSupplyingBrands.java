@@ -43,17 +43,30 @@ class DemoSupplyingBrands {
 
     /** @param number its own, from 1 to 9 */
     Product product(Organisation brand, int number, String name, DemoGoodsJourney.ChainWait done) {
-        return product(brand, number, name, "An invented product of the demo.", done);
+        return product(brand, number, name, Map.of(), done);
     }
 
-    Product product(Organisation brand, int number, String name, String description, DemoGoodsJourney.ChainWait done) {
-        String gtin = Gtin.withCheck("0" + brand.prefixes() + "0000" + number).value();
+    Product product(
+            Organisation brand, int number, String name, Map<String, String> values, DemoGoodsJourney.ChainWait done) {
+        String gtin = gtin(brand, number);
         ProductForm form = new ProductForm(
-                gtin, name, description, Map.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+                gtin,
+                name,
+                "An invented product of the demo.",
+                values,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
         if (productService.take(form) instanceof ProductService.Described described && described.outboxId() > 0) {
             done.untilFinal(brand.id(), described.outboxId());
         }
         return productCatalogue.withGtin(brand.id(), gtin).orElseThrow();
+    }
+
+    static String gtin(Organisation brand, int number) {
+        return Gtin.withCheck("0" + brand.prefixes() + "0000" + number).value();
     }
 
     /** Makes a supplier's product the one part of the brand's own. */

@@ -32,7 +32,7 @@ class DemoTiers {
 
     /** Empty until all is made. */
     static Optional<DemoFile.Part> affectedBike(DemoFile demo) {
-        return demo.parts.stream().filter(part -> part.state().equals(AFFECTED)).findFirst();
+        return demo.part(AFFECTED);
     }
 
     void make(DemoFile demo, DemoGoodsJourney.ChainWait done) {

@@ -1,6 +1,7 @@
 package com.jitrace.app.start.demo;
 
 import com.jitrace.app.goods.code.QrLabel;
+import com.jitrace.app.text.Language;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -10,12 +11,22 @@ import java.util.stream.Stream;
 /** What the page of the demo shows; examples that are not made yet are left out. */
 public final class DemoTour {
     static final String PACK = "battery";
+    private static final int STORIES = 3;
 
     /**
-     * @param page the consumer's, or ""
-     * @param code to be typed, or ""
+     * @param id the key of its text is {@code tour.<id>}
+     * @param page the consumer's, or "" if the step has a sign-in
+     * @param codes to be copied, one in a line; or ""
      */
-    public record Story(String id, String page, String code, Optional<Door> door) {}
+    public record Step(String id, String page, String codes, Optional<Door> door) {
+
+        public String pageIn(Language language) {
+            return page.replaceFirst("(#|$)", (page.contains("?") ? "&" : "?") + "lang=" + language.tag() + "$1");
+        }
+    }
+
+    /** @param id the key of its title is {@code tour.<id>} */
+    public record Story(String id, List<Step> steps) {}
 
     /** A sign-in that leads to a page of the console. */
     public record Door(String role, String user, String password, String page) {}
@@ -24,6 +35,7 @@ public final class DemoTour {
     public record Sample(String state, String page, String picture) {}
 
     private final DemoFile demo;
+    private final DemoStories stories;
     private final DemoFileLocation place;
     private final String address;
 
@@ -31,58 +43,46 @@ public final class DemoTour {
     DemoTour(DemoFileLocation place, String address) {
         this.address = address;
         this.demo = new DemoFile(place.file(), "");
+        this.stories = new DemoStories(demo);
         this.place = place;
     }
 
     /** The key of the text that says why stories are missing; empty if all are there. */
     public Optional<String> whyIncomplete() {
-        if (everyStory().allMatch(Optional::isPresent)) {
+        if (stories(Language.ENGLISH).size() == STORIES && !demo.cities.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(demo.items.isEmpty() || place.parts() ? "tour.waiting" : "tour.without-parts");
     }
 
-    public List<Story> stories() {
-        return everyStory().flatMap(Optional::stream).toList();
+    /** A bottle, a part and an own rule. */
+    public List<Story> stories(Language language) {
+        return Stream.of(bottles(language).findFirst(), stories.part(), stories.ownRule())
+                .flatMap(Optional::stream)
+                .toList();
     }
 
-    private Stream<Optional<Story>> everyStory() {
-        return Stream.of(
-                ofBrand("copy", "REPEATED", "alerts"),
-                ofBrand("diversion", "MISMATCH", "flows"),
-                ofDistillery("cities", DemoDistillery.DIVERTED, "flows"),
-                ofDistillery("gifts", DemoDistillery.GIFT, "alerts"),
-                ofBrand("recall", "RECALLED", "recalls"),
-                item("SOLD").map(item -> new Story("owner", path(item.url()), item.claimCode(), Optional.empty())),
-                DemoTiers.affectedBike(demo)
-                        .map(part -> new Story("part", path(part.url()), "", door("bikes-admin", "quality"))),
-                demo.packs.stream()
-                        .filter(item -> item.pack().equals(PACK))
-                        .findFirst()
-                        .map(item -> new Story(
-                                "passport", "/passport" + path(item.url()), "", door("packs-admin", "passports"))));
+    /** The other bottle, and the short examples. */
+    public List<Story> examples(Language language) {
+        return Stream.concat(bottles(language).skip(1), stories.examples()).toList();
     }
 
-    private Optional<Story> ofBrand(String id, String state, String page) {
-        return item(state).map(item -> new Story(id, path(item.url()), "", door("brand-admin", page)));
-    }
-
-    private Optional<Story> ofDistillery(String id, String state, String page) {
-        return demo.cities.stream()
-                .filter(item -> item.state().equals(state))
-                .findFirst()
-                .map(item -> new Story(id, path(item.url()), "", door(DemoDistillery.ADMIN, page)));
+    private Stream<Story> bottles(Language language) {
+        return (language.equals(Language.CHINESE)
+                        ? Stream.of(stories.baijiu(), stories.wine())
+                        : Stream.of(stories.wine(), stories.baijiu()))
+                .flatMap(Optional::stream);
     }
 
     public List<Sample> samples() {
         return demo.items.stream()
-                .map(item -> new Sample(item.state(), path(item.url()), picture(item)))
+                .map(item -> new Sample(item.state(), DemoStories.path(item.url()), picture(item)))
                 .toList();
     }
 
     public List<Door> doors() {
         return demo.signIns.stream()
-                .flatMap(one -> door(one.role(), "home").stream())
+                .flatMap(one -> stories.door(one.role(), "home.xhtml").stream())
                 .toList();
     }
 
@@ -94,21 +94,8 @@ public final class DemoTour {
                 JITRACE_CHAIN_TOKENS=%s=$TOKEN java -jar chain.jar verify %2$s""".formatted(home, address);
     }
 
-    private Optional<DemoFile.Item> item(String state) {
-        return demo.items.stream().filter(item -> item.state().equals(state)).findFirst();
-    }
-
-    private Optional<Door> door(String role, String page) {
-        return demo.signIn(role).map(one -> new Door(role, one.user(), one.password(), "/console/" + page + ".xhtml"));
-    }
-
     private static String picture(DemoFile.Item item) {
         String svg = QrLabel.svg(item.url(), item.gtin(), item.serial());
         return "data:image/svg+xml;base64," + Base64.getEncoder().encodeToString(svg.getBytes(StandardCharsets.UTF_8));
-    }
-
-    /** The port may have changed since the demo was made. */
-    private static String path(String url) {
-        return url.replaceFirst("^https?://[^/]+", "");
     }
 }
