@@ -16,7 +16,7 @@
         @endfor
         @for(var marker : map.markers())
           <path class="${marker.kind()}" d="${map.shape(marker)}" stroke-width="${map.stroke()}" />
-          <text x="${marker.x()}" y="${marker.y()}" dy="${map.labelOffset(marker)}" font-size="${map.letters()}">${marker.name()}</text>
+          <text x="${marker.x()}" y="${marker.y()}" dy="${map.labelOffset(marker)}" font-size="${map.letters()}">${map.label(marker)}</text>
         @endfor
       </svg>
     @endfor

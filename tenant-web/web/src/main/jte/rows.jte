@@ -4,17 +4,14 @@
 !{var place = page.place();}
 !{var placeWords = page.placeWords();}
 <div class="row">
-  @template.row(text = text, name = "status", row = rows.status(), more = @`
-    <span data-testid="earlier-checks">${rows.checks()}</span>${text.betweenSentences()}<span data-testid="since-sale">${page.card().sale()}</span>
-  `)
+  @template.row(text = text, name = "status", row = rows.status(), more = @`<span
+      data-testid="earlier-checks">${rows.checks()}</span>${text.betweenSentences()}<span
+      data-testid="since-sale">${page.card().sale()}</span>`)
 </div>
 <div class="row">
-  @template.row(text = text, name = "place", row = rows.place(), more = @`
-    @if(page.isPlaceAsked() && place.isGiven())
-      <span data-testid="chosen">${placeWords.ofConsumer()}</span>
-      @if(placeWords.remark().isPresent())<span data-testid="place-remark">${placeWords.remark().get()}</span>@endif
-    @endif
-  `)
+  @template.row(text = text, name = "place", row = rows.place(), more = @`@if(page.isPlaceAsked() && place.isGiven())<span
+      data-testid="chosen">${placeWords.ofConsumer()}</span>@if(placeWords.remark().isPresent())${text.betweenSentences()}<span
+      data-testid="place-remark">${placeWords.remark().get()}</span>@endif@endif`)
   @if(page.isPlaceAsked() && place.isGiven())
     <a href="${place.chooseLink()}" data-testid="choose-city">${text.say("place.correct")}</a>
   @elseif(page.isPlaceAsked())

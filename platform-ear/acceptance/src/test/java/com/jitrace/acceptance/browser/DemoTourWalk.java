@@ -1,5 +1,6 @@
 package com.jitrace.acceptance.browser;
 
+import java.util.List;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.jitrace.acceptance.DemoPartsWalk;
@@ -43,11 +44,11 @@ record DemoTourWalk(SharedSite site) {
             assertThat(scanned.getByTestId("video")).isVisible();
             assertThat(scanned.locator("main")).containsText("浓香型");
 
-            // after the cap's scan, only the city is typed, and that once
-            phone.open(link(story, "baijiu.own"))
-                    .tap("use-hidden")
-                    .type("opened-city", "汕头")
-                    .tap("use-hidden");
+            // after the cap's scan, nothing is typed
+            scanned.context().grantPermissions(List.of("geolocation"));
+            scanned.context().setGeolocation(PositionComparisonIT.SHANTOU);
+            phone.open(link(story, "baijiu.own")).tap("use-hidden").read("opened-place");
+            phone.tap("use-hidden");
             assertThat(scanned.getByTestId("voucher")).containsText("DEMO-");
             phone.tap("claim").sees("claim.public").tap("next").sees("yours");
             phone.open(link(story, "bottle.hand-on")).sees("state.fine");

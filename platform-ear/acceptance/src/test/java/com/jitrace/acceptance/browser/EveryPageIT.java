@@ -151,7 +151,7 @@ class EveryPageIT {
     }
 
     @Test
-    void theStoriesAndRolesOfTheDemoAreOneClickAway() {
+    void theStoriesOfTheTourWorkAsWritten() {
         new DemoTourWalk(site).walk();
     }
 

@@ -67,7 +67,7 @@ final class ReportPdfWalk {
         assertThat(again.body()).as("the same report gives the same bytes").isEqualTo(pdf);
         byte[] chinese = post(reader, address("zh-CN")).body();
         Files.write(folder.resolve("evidence-zh-CN.pdf"), chinese);
-        assertThat(text(chinese)).contains("举报" + reference + "的材料", "尚未查看", "刚买的");
+        assertThat(text(chinese)).contains("举报" + reference + "的材料", "尚未查看", "请勿购买");
         String nobody = address("en").replaceFirst("#.*", "#" + "0".repeat(43));
         assertThat(post(reader, nobody).status()).isEqualTo(404);
         System.out.println("evidence: the paper has " + pdf.length + " bytes in English, " + chinese.length

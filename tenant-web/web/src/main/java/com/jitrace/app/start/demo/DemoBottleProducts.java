@@ -48,7 +48,7 @@ class DemoBottleProducts {
                 wine.gtin(),
                 wine.name(),
                 wine.sheet().description(),
-                Map.of("x.volume", "750", "x.alcohol", "13.5", "x.grapes", "Pinot noir"),
+                Map.of("x.volume", "750", "x.alcohol", "12", "x.grapes", "Chardonnay, Pinot noir"),
                 pictures("wine"),
                 List.of(
                         "A mill is embossed in the glass below the neck.",
@@ -59,10 +59,10 @@ class DemoBottleProducts {
                 List.of(),
                 List.of(
                         media(DemoLeafletCreator.serving(), DemoLeafletCreator.TITLE, "en"),
-                        media(DemoResources.bytes("wine.mp4"), "Cuvée du Moulin 2019", "fr")));
+                        media(DemoResources.bytes("wine.mp4"), wine.name(), "fr")));
         ProductTexts chinese = new ProductTexts(
-                "磨坊珍藏干红 2019",
-                "选用南坡葡萄酿造，橡木桶陈酿十二个月，酒庄原瓶灌装。",
+                "磨坊珍藏起泡酒",
+                "天然型起泡酒，瓶中二次发酵，带酒泥陈酿三十个月。",
                 List.of("瓶肩有风车浮雕。", "酒帽为深红色，下沿带一圈金边。", "酒标上的风车有四片风叶，没有门。"));
         publish(brand, form, Map.of("zh-CN", chinese), "#3a2a57", done);
     }

@@ -24,7 +24,7 @@ class DemoCityChecks {
     /** The bottle whose code is copied. */
     static final int COPIED = DemoDealer.SHENZHEN.lastBottle();
 
-    private static final int CHECKS_OF_COPIES = 15;
+    private static final int CHECKS_OF_COPIES = 20;
     private static final int AT_HOME = 20;
     private static final int DIVERTED = 40;
     private static final int DAYS = 21;
@@ -55,22 +55,23 @@ class DemoCityChecks {
             checks.add(check(codes, DemoDealer.ZHENGZHOU.firstBottle() + AT_HOME + i, GIFT_CITIES.get(i)));
         }
         for (int i = 0; i < CHECKS_OF_COPIES; i++) {
-            checks.add(check(codes.get(COPIED), codes.size() + i, GIFT_CITIES.get(i % GIFT_CITIES.size())));
+            String city = GIFT_CITIES.get(i % GIFT_CITIES.size());
+            checks.add(check(codes.get(COPIED), codes.size() + i, city, 1 + i % 2));
         }
         checks.sort(Comparator.comparingLong(CountedCheck::epochDay));
         consumerCheckRecorder.store(brand, checks);
     }
 
     private CountedCheck check(List<String> codes, int bottle, String city) {
-        return check(codes.get(bottle), bottle, city);
+        return check(codes.get(bottle), bottle, city, bottle % DAYS);
     }
 
-    /** @param consumer a number, which gives the check its day and a network of its own */
-    private CountedCheck check(String code, int consumer, String city) {
+    /** @param consumer a number, which gives the check a network of its own */
+    private CountedCheck check(String code, int consumer, String city, int daysAgo) {
         CheckLocation location = CheckLocation.located(List.of(city));
         return new CountedCheck(
                 verdictService.look(code).checked().orElseThrow(),
-                Duration.ofMillis(clock.millis()).toDays() - consumer % DAYS,
+                Duration.ofMillis(clock.millis()).toDays() - daysAgo,
                 new CheckCountIncrement.Reader(location.region()),
                 "",
                 SourceNetwork.of("2001:db8:" + Integer.toHexString(consumer) + "::1"),

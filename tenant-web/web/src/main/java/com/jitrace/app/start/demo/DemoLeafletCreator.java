@@ -19,9 +19,9 @@ final class DemoLeafletCreator {
     private static final float TEXT_POINTS = 11;
     private static final float LINE_POINTS = 18;
     private static final List<String> LINES = List.of(
-            "Serve it at 16 to 18 degrees Celsius; open it an hour before.",
+            "Serve it at 8 to 10 degrees Celsius.",
             "Keep it lying in the dark, at 10 to 14 degrees, away from what smells.",
-            "An opened bottle keeps for two days with its cork, in the cold.",
+            "An opened bottle keeps for two days with a stopper, in the cold.",
             "",
             "The mill on the glass can be felt with a finger. Where it cannot, or where the",
             "capsule turns freely, scan the code on the back label and compare.",

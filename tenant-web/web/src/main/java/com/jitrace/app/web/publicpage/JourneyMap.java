@@ -113,9 +113,22 @@ public final class JourneyMap {
         return "M" + marker.x() + " " + marker.y() + outline;
     }
 
-    /** The consumer's name is below its marker and the others are above, because they are often close. */
+    /** The marker's name, or "" if the consumer's marker has the same. */
+    public String label(Marker marker) {
+        return marker.kind() != Kind.YOU && consumer().anyMatch(you -> you.name().equals(marker.name())) ? "" : marker.name();
+    }
+
+    /** Markers are often close, so the name of the northern one is above it, and that of the southern one below. */
     public String labelOffset(Marker marker) {
-        return unit(wide() / 16 * (marker.kind() == Kind.YOU ? 1 : -1));
+        boolean consumerIsNorth = consumer()
+                .anyMatch(you -> markers.stream()
+                        .filter(other -> !label(other).isEmpty())
+                        .anyMatch(other -> Double.parseDouble(other.y()) > Double.parseDouble(you.y())));
+        return unit(wide() / 16 * ((marker.kind() == Kind.YOU) == consumerIsNorth ? -1 : 1));
+    }
+
+    private Stream<Marker> consumer() {
+        return markers.stream().filter(marker -> marker.kind() == Kind.YOU);
     }
 
     /** The line between the points, in the order of the journey. */
