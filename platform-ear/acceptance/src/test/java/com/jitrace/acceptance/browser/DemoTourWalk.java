@@ -66,7 +66,7 @@ record DemoTourWalk(SharedSite site) {
         newcomer.fill("item", codes[0])
                 .fill("parts", codes[1])
                 .click("assemble")
-                .isTold("recorded");
+                .isTold("as built in");
         new OrganisationClient(site, site.apiKey("brand-admin")).settle();
 
         signIn(newcomer, "part.back");

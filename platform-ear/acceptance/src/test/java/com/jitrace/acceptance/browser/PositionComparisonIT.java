@@ -227,9 +227,9 @@ class PositionComparisonIT {
         }
         try (BrowserContext context = at(SHENZHEN)) {
             Page page = open(context, bottle.link());
-            assertThat(page.getByTestId("headline")).hasText(Pattern.compile("已于.*日在汕头市售出。"));
+            assertThat(page.getByTestId("since-sale")).containsText(Pattern.compile("已于.*日在汕头市售出。"));
             page.getByTestId("locate").tap();
-            says(page, "row-place", "售出地为汕头市。 您在深圳市，距汕头市约290公里。");
+            says(page, "row-place", "售出地为汕头市。您在深圳市，距汕头市约290公里。");
             Screenshots.ofWindow(page, "position-6-sold");
             page.getByTestId("check-open").tap();
             Assertions.assertThat(page.locator("#check-result[data-result]").getAttribute("data-result"))

@@ -142,7 +142,7 @@ final class ReportWalk {
         assertThat(brand.page().getByTestId("report-details"))
                 .hasText("Two bottles on the shelf carry the same code <b>here</b>.");
         assertThat(brand.page().getByTestId("report-contact")).hasText("anna@example.org");
-        assertThat(brand.page().getByTestId("report-photo").last()).hasJSProperty("naturalWidth", 1_300);
+        assertThat(brand.page().getByTestId("report-photo").last()).hasJSProperty("naturalWidth", 1_024);
         assertThat(brand.page().getByTestId("contact-advice")).isVisible();
 
         brand.click("close").isRefused("Write an answer before you close the report.");

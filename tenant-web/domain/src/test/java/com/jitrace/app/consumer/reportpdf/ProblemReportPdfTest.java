@@ -101,7 +101,7 @@ class ProblemReportPdfTest {
                 .contains("举报K7M2PQ9XYZ的材料")
                 .contains("已于2026年11月25日在汉堡售出")
                 .contains("未核对：")
-                .contains("此码似为复制，或在另一件商品上见过")
+                .contains("此码疑似被复制，或在其他商品上见过")
                 .contains("Two bottles on the shelf")
                 .contains("已结束")
                 .contains("仅凭码不能证明实物")

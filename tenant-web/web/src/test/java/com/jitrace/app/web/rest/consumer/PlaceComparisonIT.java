@@ -102,7 +102,7 @@ class PlaceComparisonIT {
 
         VerdictWording chaozhou = wording(bottles, CheckLocation.located(List.of("CN-4451")), Language.CHINESE);
         assertThat(chaozhou.isReassuring()).isTrue();
-        assertThat(chaozhou.places().remark()).contains("这里紧邻它的销售地区，属于常见情况。");
+        assertThat(chaozhou.places().remark()).contains("该地紧邻销售区域，属常见情况。");
     }
 
     @Test
