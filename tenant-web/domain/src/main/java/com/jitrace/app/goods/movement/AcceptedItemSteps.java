@@ -17,14 +17,18 @@ public final class AcceptedItemSteps {
     public record Done(MovementAction action, Optional<PlaceInput> where, long at, StepPackValuesDocument document) {}
 
     /**
-     * @param steps the newest ones, oldest first
+     * @param steps oldest first; only the newest ones unless it {@link #isComplete}
      * @param release with all days that its lot will have
      */
     public record History(List<Done> steps, Optional<MovementAction.Release> release, boolean predictable) {
+        /** Whether it has all steps. Each step copies those before it, so their number is limited. */
+        public boolean isComplete() {
+            return steps.size() <= ItemContext.STEPS_MAX;
+        }
 
         private History and(Done next) {
             return new History(
-                    Stream.concat(steps.stream().skip(steps.size() < ItemContext.STEPS_MAX ? 0 : 1), Stream.of(next))
+                    Stream.concat(steps.stream().skip(isComplete() ? 0 : 1), Stream.of(next))
                             .toList(),
                     next.action instanceof MovementAction.Release released ? Optional.of(released) : release,
                     predictable && !(next.action instanceof MovementAction.Unpredictable));

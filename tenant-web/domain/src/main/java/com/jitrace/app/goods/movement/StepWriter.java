@@ -7,7 +7,6 @@ import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.EventRecorder;
-import com.jitrace.app.goods.recording.GateRequiredProducts;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -106,8 +105,9 @@ class StepWriter {
                 .map(PlannedEntry::share)
                 .toList();
         // a gate may have been opened since the check
-        if (!received.isEmpty() && eventRecorder.isForGate(AuthorisableAct.RECEIVE, received)) {
-            return new RecordingResult.NotRecorded(List.of(new MovementRefusal("", GateRequiredProducts.ONLY_AT_GATE)));
+        List<MovementRefusal> refusals = eventRecorder.gateRefusals(AuthorisableAct.RECEIVE, received);
+        if (!refusals.isEmpty()) {
+            return new RecordingResult.NotRecorded(refusals);
         }
         Map<String, String> numbers = new HashMap<>();
         checked.entries()

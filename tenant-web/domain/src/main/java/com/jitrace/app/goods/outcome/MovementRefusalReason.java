@@ -62,6 +62,8 @@ public enum MovementRefusalReason {
     RETURNED_LATER,
     /** Their receiver reported them as damaged. */
     DAMAGED,
+    /** They failed their specification at a receiving gate, and nobody has let them in. */
+    FAILED_AT_GATE,
     /** Their assembly has begun, and parts are missing. */
     INCOMPLETE,
     /** They were made at the assembly bench and are not checked yet. */
@@ -72,6 +74,8 @@ public enum MovementRefusalReason {
     PACK_RULE,
     /** The pack {@link MovementObstacle#other} would have to check the step, and is not installed. */
     PACK_MISSING,
+    /** The same list has more earlier steps of them than packs are shown. */
+    TOO_MANY_STEPS,
     /** Only some items of a unit are named. */
     TORN;
 

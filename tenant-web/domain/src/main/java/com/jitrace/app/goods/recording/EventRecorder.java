@@ -1,15 +1,20 @@
 package com.jitrace.app.goods.recording;
 
 import com.jitrace.app.goods.custody.WholeUnitFinder;
+import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.expected.PendingGoodsStateReader;
+import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.AuthorisableAct;
+import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.PackingStatement;
@@ -58,7 +63,7 @@ public class EventRecorder {
 
     private final Outbox outbox;
     private final PendingGoodsStateReader pendingGoodsStateReader;
-    private final GateRequiredProducts gated;
+    private final GateRequiredParts gated;
     private final Clock clock;
     private final EventDetailsFactory eventDetailsFactory;
     private final CommitmentOpeningRepository commitmentOpeningRepository;
@@ -67,7 +72,7 @@ public class EventRecorder {
     EventRecorder(
             Outbox outbox,
             PendingGoodsStateReader pendingGoodsStateReader,
-            GateRequiredProducts gated,
+            GateRequiredParts gated,
             Clock clock,
             EventDetailsFactory eventDetailsFactory,
             CommitmentOpeningRepository commitmentOpeningRepository) {
@@ -90,8 +95,9 @@ public class EventRecorder {
      */
     public RecordingResult write(
             SignedInUser who, Event event, List<SelectionBrandShare> shares, StatementFactory factory) {
-        if (isForGate(event.act(), shares)) {
-            return new RecordingResult.NotRecorded(List.of(new MovementRefusal("", GateRequiredProducts.ONLY_AT_GATE)));
+        List<MovementRefusal> refusals = gateRefusals(event.act(), shares);
+        if (!refusals.isEmpty()) {
+            return new RecordingResult.NotRecorded(refusals);
         }
         Entries entries = begin(event.act().written());
         if (event.act() == AuthorisableAct.SHIP || event.act() == AuthorisableAct.RECEIVE) {
@@ -194,11 +200,32 @@ public class EventRecorder {
         }
     }
 
-    /** Products with a receiving gate may be received only there. */
-    public boolean isForGate(AuthorisableAct act, List<SelectionBrandShare> shares) {
-        return act == AuthorisableAct.RECEIVE
-                && gated.any(shares.stream()
-                        .flatMap(share -> share.products().stream())
-                        .collect(Collectors.toSet()));
+    /** Products with an open gate may be received only there. So may a part that failed at a gate, even if that is closed. */
+    public List<MovementRefusal> gateRefusals(AuthorisableAct act, List<SelectionBrandShare> shares) {
+        if (act != AuthorisableAct.RECEIVE) {
+            return List.of();
+        } else if (gated.hasOpenGate(
+                shares.stream().flatMap(share -> share.products().stream()).collect(Collectors.toSet()))) {
+            return List.of(new MovementRefusal("", "receiving.only-at-gate"));
+        }
+        // a gate knows only the codes of its own organisation
+        return withContents(shares.stream().filter(SelectionBrandShare::own).toList())
+                .flatMap(items -> gated.failedAmong(items).stream())
+                .map(part -> ItemRangeOrUnit.items(part.batch(), part.index(), part.index()))
+                .map(part -> MovementObstacle.of(MovementRefusalReason.FAILED_AT_GATE, part, "")
+                        .refusal())
+                .toList();
+    }
+
+    private Stream<BatchItems> withContents(List<SelectionBrandShare> shares) {
+        Stream<BatchItems> loose = SelectionBrandShare.itemsOf(shares).stream();
+        List<String> units = SelectionBrandShare.unitsOf(shares);
+        if (units.isEmpty()) {
+            return loose;
+        }
+        PendingGoodsState goods =
+                pendingGoodsStateReader.read(new PendingGoodsStateReader.Wanted(List.of(), units, false));
+        return Stream.concat(
+                loose, ItemListJoiner.joined(units.stream().flatMap(unit -> goods.contents(unit).stream())).stream());
     }
 }

@@ -51,7 +51,7 @@ public class GatePartNumberRepository {
                 .toList();
     }
 
-    boolean hasOpenGateFor(Collection<String> products) {
+    public boolean hasOpenGateFor(Collection<String> products) {
         return session.createQuery(
                                 "select count(p) from GateExpectedPartNumber p, ReceivingGate g where g.id = p.id.gateId"
                                         + " and g.closedAt = 0 and p.id.productId in (:products)",

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Reads and writes where parts stand at the gates, in the caller's transaction. A caller that decides holds the lock of all gates. */
@@ -85,6 +86,22 @@ class GatePartStateRepository {
                     return row == null ? part : complete(part, row);
                 })
                 .toList();
+    }
+
+    /** The parts that are not in and have {@linkplain GatePartState#lasting lasting reasons}, by index. */
+    List<Integer> failedBetween(String ref, int first, int last) {
+        String lasting = Stream.of(GateRefusalReason.values())
+                .filter(GateRefusalReason::isLasting)
+                .map(Enum::name)
+                .collect(Collectors.joining("|"));
+        return Sql.of(
+                        "SELECT item_index FROM receiving_part WHERE ref = ? AND item_index BETWEEN ? AND ? AND state <> 'IN'"
+                                + " AND (findings <> '' OR reasons REGEXP ?) ORDER BY item_index",
+                        ref,
+                        first,
+                        last,
+                        lasting)
+                .list(session, row -> row.getInt("item_index"));
     }
 
     private Map<Integer, Row> read(String ref, IntSummaryStatistics indexes, long height) {

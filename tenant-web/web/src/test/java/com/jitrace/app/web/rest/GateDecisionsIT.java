@@ -103,6 +103,38 @@ class GateDecisionsIT {
     }
 
     @Test
+    void aFailedPartStaysOutWhenItsGatesAreClosed() {
+        BRAND.admin.post("parts/" + parts.product(), """
+                {"tracing": "PIECE", "characteristics": [
+                  {"name": "length", "nominal": "10.0", "lower": "-0.05", "upper": "0.1", "unit": "mm"},
+                  {"name": "material", "words": "1.4301"}]}""").expect(200);
+        String unit =
+                SUPPLIER.distributor.record("packings", parts.items(10, 10)).getString("unit");
+        SUPPLIER.delivers(Body.of("unit", unit));
+        assertDecision(measured(gate, 1, "10.2", "1.4301"), "QUARANTINE", "OUT_OF_TOLERANCE");
+        assertDecision(measured(gate, 10, "10.0", "plastic"), "REJECT", "IN_UNIT", "SPECIFICATION_DIFFERS");
+        APPLICATION.settleAndPublish();
+        BRAND.admin.post("gates/" + gate.id() + "/closings", Body.EMPTY).expect(204);
+
+        Body byCode = Body.codes(parts.code(1));
+        for (Body receipt : List.of(byCode, byCode.and("count", true), parts.items(0, 2), Body.of("unit", unit))) {
+            assertThat(BRAND.admin.post("receipts", receipt.in("DE-BY")).faults())
+                    .containsExactly("capture.failed-at-gate");
+        }
+        assertThat(DryRun.of(BRAND.admin, "receive", "code,region", parts.code(0) + ",DE-BY", parts.code(1) + ",DE-BY")
+                        .faults())
+                .containsExactly("2 FAILED_AT_GATE");
+        BRAND.admin.record("receipts", parts.items(2, 9).in("DE-BY"));
+
+        TestBrand.decide(
+                        BRAND.admin,
+                        approval(TestGate.open(BRAND, parts.product()).scan(parts.code(1))))
+                .expect(200);
+        APPLICATION.settleAndPublish();
+        assertThat(parts.acts(1)).endsWith("receive");
+    }
+
+    @Test
     void aSecondPersonLetsInWhatPeopleCanAnswerForAndNothingElse() {
         hold(6);
         JsonObject refused = scan(6);

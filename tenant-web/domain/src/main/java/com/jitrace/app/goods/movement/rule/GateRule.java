@@ -4,7 +4,6 @@ import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.EventRecorder;
-import com.jitrace.app.goods.recording.GateRequiredProducts;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.AuthorisableAct;
@@ -12,7 +11,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 
-/** Parts that have a receiving gate may be received only there. */
+/** Parts that have a receiving gate, or that failed at one, may be received only at a gate. */
 @ApplicationScoped
 class GateRule implements MovementRule {
     private final Databases databases;
@@ -36,7 +35,6 @@ class GateRule implements MovementRule {
 
     @Override
     public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
-        boolean gated = databases.inTransaction(self, () -> eventRecorder.isForGate(movement.act(), movement.shares()));
-        return gated ? List.of(new MovementRefusal("", GateRequiredProducts.ONLY_AT_GATE)) : List.of();
+        return databases.inTransaction(self, () -> eventRecorder.gateRefusals(movement.act(), movement.shares()));
     }
 }

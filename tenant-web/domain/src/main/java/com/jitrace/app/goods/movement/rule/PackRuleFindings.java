@@ -24,7 +24,10 @@ import com.jitrace.app.sync.document.StepPackValuesDocument;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.chain.entry.AuthorisableAct;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.spi.BusinessStep;
+import com.jitrace.spi.ItemContext;
 import com.jitrace.spi.ProcessStep;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -77,6 +80,11 @@ final class PackRuleFindings {
             return;
         }
         for (SimilarItemGroup group : goods.groups()) {
+            if (!group.packs().isEmpty() && lacksEarlierSteps(group)) {
+                refusals.add(
+                        blocked(MovementRefusalReason.TOO_MANY_STEPS, group, "").withArguments(ItemContext.STEPS_MAX));
+                continue;
+            }
             for (PackItemView item : group.packs()) {
                 List<PackFinding> answer = answers.computeIfAbsent(
                         List.of(
@@ -89,6 +97,14 @@ final class PackRuleFindings {
                 answer.forEach(finding -> add(share, group, item, finding));
             }
         }
+    }
+
+    /** A step that the packs do not see could be the one that stops the goods. */
+    private boolean lacksEarlierSteps(SimilarItemGroup group) {
+        BatchItems items = new BatchItems(
+                group.ref(), IndexRanges.of(group.run().first(), group.run().last()));
+        return input.earlier().of(List.of(items)).stream()
+                .anyMatch(part -> !part.value().isComplete());
     }
 
     private void add(SelectionBrandShare share, SimilarItemGroup group, PackItemView item, PackFinding finding) {
