@@ -13,7 +13,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Set;
 
-/** Sends the decisions that still wait for an own key which was given up or has lapsed. */
+/** Declines the decisions that still wait for an own key which was given up or has lapsed. */
 @ApplicationScoped
 class LapsedOwnKeySubmissionTask implements ScheduledTask, DomainEventListener {
     private final UnitOfWork unitOfWork;
@@ -52,7 +52,7 @@ class LapsedOwnKeySubmissionTask implements ScheduledTask, DomainEventListener {
         unitOfWork.inDatabaseOf(organisation, () -> {
             long now = unitOfWork.now();
             if (dueAt(now) <= now) {
-                pendingCountersignatureService.resumeAll();
+                pendingCountersignatureService.declineAll();
             }
             return true;
         });

@@ -394,6 +394,10 @@ public class OutboxRepository {
         return readHeld(Sql.of("AND subject IN (?) FOR UPDATE", subjects));
     }
 
+    List<PendingCountersignatureService.HeldDecision> lockAllHeld() {
+        return readHeld(Sql.of("FOR UPDATE"));
+    }
+
     List<OutboxMessage> newest(int rowsMax) {
         return session.createQuery("from OutboxMessage r order by r.id desc", OutboxMessage.class)
                 .setMaxResults(rowsMax)
@@ -416,20 +420,12 @@ public class OutboxRepository {
     }
 
     void resume(long id, long now) {
-        resumeWhere(Sql.of("id = ?", id), now);
-    }
-
-    void resumeAllHeld(long now) {
-        resumeWhere(Sql.of("state = 'HELD'"), now);
-    }
-
-    private void resumeWhere(Sql condition, long now) {
         Sql.of(
-                        "UPDATE outbox SET state = 'WAITING', open_item = ?, resumed_at = ?, changed_at = ? WHERE ?",
+                        "UPDATE outbox SET state = 'WAITING', open_item = ?, resumed_at = ?, changed_at = ? WHERE id = ?",
                         NO_SINGLE_ITEM,
                         now,
                         now,
-                        condition)
+                        id)
                 .execute(session);
     }
 }

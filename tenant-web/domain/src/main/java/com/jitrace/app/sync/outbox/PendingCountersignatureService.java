@@ -89,11 +89,9 @@ public class PendingCountersignatureService {
         wakeAfterCommit();
     }
 
-    /** For a brand that no longer has an own key. A change of the key is dropped, because it could bring back a lost one. */
-    public void resumeAll() {
-        dropKeyChanges();
-        outboxRepository.resumeAllHeld(clock.millis());
-        wakeAfterCommit();
+    /** For a brand that no longer has an own key. The chain would now take these decisions, but the key's holder never agreed to them. */
+    public void declineAll() {
+        outboxRepository.lockAllHeld().forEach(this::decline);
     }
 
     private void wakeAfterCommit() {

@@ -139,12 +139,16 @@ class OwnKeyTest {
     }
 
     @Test
-    void givingUpTheKeySendsWhatWaited() {
+    void givingUpTheKeyDeclinesWhatWaited() {
+        long left = admin(codeOrderService::left);
         long order = order();
         settled(ownKeyService::giveUp);
         assertThat(state(order)).isEqualTo(OutboxMessage.State.HELD);
         settled(() -> signFirst(FIRST));
-        assertThat(state(order)).isEqualTo(OutboxMessage.State.FINAL);
+        assertThat(state(order)).isEqualTo(OutboxMessage.State.REFUSED);
+        assertThat(admin(codeOrderService::left)).isEqualTo(left);
+        assertThat(notifications()).contains("ownkey.declined");
+        assertThat(state(order())).as("a new order needs no signature").isEqualTo(OutboxMessage.State.FINAL);
     }
 
     @Test
@@ -158,7 +162,7 @@ class OwnKeyTest {
         APPLICATION.clock().move(Duration.ofDays(14).plusMinutes(1));
         APPLICATION.upkeep();
         APPLICATION.settle();
-        assertThat(state(order)).isEqualTo(OutboxMessage.State.FINAL);
+        assertThat(state(order)).isEqualTo(OutboxMessage.State.REFUSED);
         assertThat(admin(ownKeyService::current).pub()).isEmpty();
     }
 }
