@@ -11,6 +11,7 @@ import com.jitrace.app.goods.delivery.MissingGoodsQueries;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
+import com.jitrace.app.goods.movement.rule.UnfinishedGoods;
 import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.governance.territory.PartnerTerritory;
@@ -29,6 +30,7 @@ import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.LicenceAndAuthorisationCache;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -55,6 +57,7 @@ class ItemFactsReader {
     private final PublicPartQueries publicPartQueries;
     private final StoppedGoodsFinder stoppedGoodsFinder;
     private final SupplierLotRepository supplierLotRepository;
+    private final UnfinishedGoods unfinishedGoods;
 
     @Inject
     ItemFactsReader(
@@ -72,7 +75,9 @@ class ItemFactsReader {
             SupplyLinkQueries supplyLinkQueries,
             PublicPartQueries publicPartQueries,
             StoppedGoodsFinder stoppedGoodsFinder,
-            SupplierLotRepository supplierLotRepository) {
+            SupplierLotRepository supplierLotRepository,
+            UnfinishedGoods unfinishedGoods) {
+        this.unfinishedGoods = unfinishedGoods;
         this.supplierLotRepository = supplierLotRepository;
         this.stoppedGoodsFinder = stoppedGoodsFinder;
         this.sharedVerdictFactsReader = sharedVerdictFactsReader;
@@ -135,7 +140,7 @@ class ItemFactsReader {
                 batch.sheet(),
                 journey,
                 inside,
-                isHeld(stops, inside),
+                isHeld(stops, inside) || isUnfinished(item, state, journey, brandParty),
                 history.sale(journey, state.status()),
                 history.recall(item, product, lot.label(), stops.recalls()),
                 territories.wayOf(
@@ -177,6 +182,19 @@ class ItemFactsReader {
                                 && inside.stream()
                                         .allMatch(part -> part.condition() == PublicPartView.Condition.IN_ORDER)))
                 .isPresent();
+    }
+
+    /** The chain has an item as released from its first parts on, but its brand may not sell it before it is complete and checked. */
+    private boolean isUnfinished(IssuedItem item, ItemState state, List<Verdict.Step> journey, String brandParty) {
+        return state.status().equals(ItemState.RELEASED)
+                && state.custody().holder().equals(brandParty)
+                && journey.stream().anyMatch(step -> step.event().act().equals("commission"))
+                && unfinishedGoods
+                        .among(AuthorisableAct.SELL, item.ref(), new ItemStateRun.Span(item.index(), item.index()))
+                        .values()
+                        .stream()
+                        .anyMatch(why ->
+                                why == MovementRefusalReason.UNCHECKED || why == MovementRefusalReason.INCOMPLETE);
     }
 
     private Optional<ProductData> asReleased(Optional<Product> product, List<Verdict.Step> journey) {

@@ -22,7 +22,7 @@ import java.util.Set;
  * @param lot its label, or ""
  * @param retired whether every licence of the brand has ended
  * @param inside the parts that the brand shows to everyone
- * @param held whether the item is on hold, or a part in it that is not shown is held or recalled
+ * @param held whether the item is on hold or awaits its final check, or a part in it that is not shown is held or recalled
  * @param way who has the item and where it may be offered
  * @param markets the regions and countries in which the brand has sites, or has the product sold by anybody
  * @param history how often and from where the code was checked

@@ -47,6 +47,21 @@ class UnreleasedItemsIT {
     }
 
     @Test
+    void anAssembledItemDoesNotReadAsReleasedBeforeItsFinalCheck() {
+        Batch wheels = BRAND.released(BRAND.product("Wheel"), 2);
+        Batch cart = BRAND.issued(BRAND.product("Cart"), 1);
+        Body line = Body.of("part", wheels.product()).and("quantity", 2).and("tracing", "PIECE");
+        ADMIN.post("assemblies/bills/" + cart.product(), Body.of("lines", List.of(line)))
+                .expect(201);
+        ADMIN.record("assemblies", Body.of("item", cart.code(0)).and("parts", wheels.codes()));
+        assertThat(cart.verdict(0).toString()).contains("status.held").doesNotContain("status.released");
+
+        assertThat(BRAND.clerk.post("final-checks", Body.codes(cart.code(0))).status())
+                .isLessThan(300);
+        assertThat(cart.verdict(0).toString()).contains("status.released").doesNotContain("status.held");
+    }
+
+    @Test
     void aBoughtBatteryIsNeitherSoldNorLetInAtAGateButCanGoBack() {
         TestPartner maker = BRAND.partner();
         TestSupply supply = TestSupply.drawn(BRAND, maker, 2);
