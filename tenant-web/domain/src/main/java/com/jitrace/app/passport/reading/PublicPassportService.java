@@ -59,7 +59,8 @@ public class PublicPassportService {
                         : new PassportReadResult.UnknownCode(code));
     }
 
-    private PassportReadResult cut(PassportSubject subject, long at, String key) {
+    private PassportReadResult cut(PassportSubject present, long at, String key) {
+        PassportSubject subject = at == NEWEST ? present : passportSubjectFinder.at(present, at);
         Optional<PassportAudience> granted =
                 key.isBlank() ? Optional.of(PassportAudience.PUBLIC) : passportKeyLookup.audience(key, subject);
         PassportAudience audience = granted.orElse(PassportAudience.PUBLIC);

@@ -42,6 +42,14 @@ public record PassportSubject(
         return granularity() == PassportGranularity.ITEM ? refOf(key()) + "/" + indexOf(key()) : identifier.lot();
     }
 
+    PassportSubject inLot(String lot, String label) {
+        return new PassportSubject(
+                brand,
+                productName,
+                new ProductIdentifier(identifier.gtin(), label, identifier.code()),
+                List.of(productId(), lot, key()));
+    }
+
     /** The same item, with a serial in place of its code. */
     public PassportSubject namedBy(String serial) {
         return new PassportSubject(

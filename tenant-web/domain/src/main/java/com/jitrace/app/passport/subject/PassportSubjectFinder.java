@@ -9,6 +9,7 @@ import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.ItemHistoryQueries;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -36,6 +37,7 @@ public class PassportSubjectFinder {
     private final AdoptedBatchQueries adoptedBatchQueries;
     private final PassportBrandRepository passportBrandRepository;
     private final PassportSubjectQueries passportSubjectQueries;
+    private final ItemHistoryQueries itemHistoryQueries;
 
     @Inject
     PassportSubjectFinder(
@@ -46,7 +48,9 @@ public class PassportSubjectFinder {
             ItemCodeAccessService itemCodeAccessService,
             AdoptedBatchQueries adoptedBatchQueries,
             PassportBrandRepository passportBrandRepository,
-            PassportSubjectQueries passportSubjectQueries) {
+            PassportSubjectQueries passportSubjectQueries,
+            ItemHistoryQueries itemHistoryQueries) {
+        this.itemHistoryQueries = itemHistoryQueries;
         this.itemCodeAccessService = itemCodeAccessService;
         this.databases = databases;
         this.codeLookup = codeLookup;
@@ -157,6 +161,20 @@ public class PassportSubjectFinder {
                                     .toList());
                 }))
                 .toList();
+    }
+
+    /** The same subject at an earlier time, when an item may have been in another lot. */
+    public PassportSubject at(PassportSubject subject, long time) {
+        if (subject.granularity() != PassportGranularity.ITEM) {
+            return subject;
+        }
+        String key = subject.key();
+        return databases.readOnly(
+                subject.brand(),
+                () -> itemHistoryQueries
+                        .lotAt(PassportSubject.refOf(key), PassportSubject.indexOf(key), time)
+                        .map(lot -> subject.inLot(lot, lotRepository.label(lot).orElse("")))
+                        .orElse(subject));
     }
 
     /** The code of an item that has versions of its own. */

@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Optional;
 import org.hibernate.Session;
 
 /** The recorded steps of items: by item, by place in the log, and summed by period. */
@@ -94,6 +95,15 @@ public class ItemHistoryQueries {
                         index,
                         rowsMax)
                 .list(session, ItemStep.class);
+    }
+
+    /** The lot that an item was in at this time, or else its first one; empty if no later step knows it, so that it is the present one. */
+    public Optional<String> lotAt(String ref, int index, long time) {
+        return itemEventRepository.of(ref, index).stream()
+                .filter(step -> step.blockTime() > time)
+                .map(step -> step.prior().lot())
+                .filter(lot -> !lot.isEmpty())
+                .findFirst();
     }
 
     public List<String> leavesOfItem(String ref, int index) {

@@ -19,6 +19,7 @@ import com.jitrace.chain.merkle.MerkleLogTree;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -71,6 +72,26 @@ class PassportVersionsIT {
                 .isEmpty();
         MAKER.brand().assertRebuildsTheSame();
         assertThat(mass("dpps/" + id)).isEqualTo("5");
+    }
+
+    @Test
+    void anOldVersionInheritsFromTheLotThatTheItemWasInThen() {
+        ADMIN.record("releases", batch.items(0, 0).and("lot", "FIRST"));
+        ADMIN.record("releases", batch.items(1, 1).and("lot", "SECOND"));
+        MAKER.write("/01/" + batch.gtin() + "/10/FIRST", Map.of("mass", "4.1"));
+        MAKER.write("/01/" + batch.gtin() + "/10/SECOND", Map.of("mass", "4.2"));
+        String id = encoded(VISITOR.read("dppsByProductId/" + batch.code(0)).getString("digitalProductPassportId"));
+        APPLICATION.clock().move(Duration.ofSeconds(5));
+        String before = "?date=" + APPLICATION.clock().instant();
+        APPLICATION.clock().move(Duration.ofSeconds(5));
+
+        ADMIN.record("lots/assignments", batch.items(0, 0).and("lot", "SECOND"));
+        APPLICATION.clock().move(Duration.ofSeconds(5));
+
+        assertThat(mass("dppsByIdAndDate/" + id + before)).isEqualTo("4.1");
+        assertThat(mass("dppsByIdAndDate/" + id + "?date=" + APPLICATION.clock().instant()))
+                .isEqualTo("4.2");
+        assertThat(mass("dpps/" + id)).isEqualTo("4.2");
     }
 
     /** Follows docs/spec/passports.md from the public values to the checkpoint's root. */
