@@ -40,6 +40,7 @@ final class DatabaseServerPool {
     private final AtomicLong triedAt = new AtomicLong(System.nanoTime());
     private volatile OptionalLong servedAt = OptionalLong.empty();
     private volatile boolean failing;
+    private volatile boolean checked;
 
     /** Whether a wait has run out since the pool last gave a connection. */
     private volatile boolean silent;
@@ -139,6 +140,25 @@ final class DatabaseServerPool {
         return result;
     }
 
+    /**
+     * A statement that is prepared on the server would outlive the role under which it was prepared. The server is asked, because the driver takes
+     * its options from the pool's properties as well as from the URL. Closes the connection if it throws.
+     */
+    private void refuseServerPreparedStatements(Connection connection) throws SQLException {
+        try {
+            connection.prepareStatement("SELECT 1").close();
+            if (!SchemaCloneScript.column(connection, "SHOW SESSION STATUS LIKE 'Com_stmt_prepare'", 2)
+                    .contains("0")) {
+                throw new StartRefusedException("The connection pool of database server " + server
+                        + " prepares statements on the server: set useServerPrepStmts=false");
+            }
+        } catch (SQLException | StartRefusedException e) {
+            try (connection) {
+                throw e;
+            }
+        }
+    }
+
     private NoConnectionException noAnswer() {
         return new NoConnectionException("database server " + server + " does not answer");
     }
@@ -151,6 +171,10 @@ final class DatabaseServerPool {
         waiting.incrementAndGet();
         try {
             Connection connection = pool.getConnection();
+            if (!checked) {
+                refuseServerPreparedStatements(connection);
+                checked = true;
+            }
             servedAt = OptionalLong.of(System.nanoTime());
             silent = false;
             return connection;
