@@ -71,6 +71,9 @@ final class RivalLife {
         this.rivals = rivals;
         random = new Random(seed);
         story.add("seed " + seed);
+        // without this, EPCIS would hide a code that has wrongly reached a brand
+        rivals.first.allowCodesInEpcis();
+        rivals.second.allowCodesInEpcis();
         stocks = List.of(
                 stock(rivals.first, rivals.distributor.party()), stock(rivals.second, rivals.distributorOfSecond));
         Batch goods = stocks.getFirst().batch();
