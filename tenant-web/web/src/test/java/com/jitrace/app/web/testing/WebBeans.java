@@ -95,6 +95,7 @@ public final class WebBeans implements Extension {
     private static final List<String> PACKAGE_PRIVATE = List.of(
             "publicpage.ProofOfWorkGuard",
             "publicpage.HiddenCodeCookies",
+            "publicpage.PageCookies",
             "publicpage.HiddenCodeForm",
             "publicpage.ItemPageBuilder",
             "security.SecurityFilter$Settled",
