@@ -40,9 +40,9 @@ class ProposalCloser {
     }
 
     /** Marks the old ones among the newest proposals as expired, and returns all that it has read, newest first. */
-    List<GovernanceProposal> expireAmongNewest(int rowsMax) {
+    List<GovernanceProposal> expireAmongNewest(int offset, int rowsMax) {
         List<GovernanceProposal> found = unitOfWork.inControlDatabase(() -> {
-            List<GovernanceProposal> rows = proposalRepository.newest(rowsMax);
+            List<GovernanceProposal> rows = proposalRepository.newest(offset, rowsMax);
             rows.forEach(row -> row.expireAt(unitOfWork.now()));
             return rows;
         });

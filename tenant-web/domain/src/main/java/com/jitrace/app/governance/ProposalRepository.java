@@ -61,9 +61,10 @@ class ProposalRepository {
         return RowLocks.lock(session, GovernanceProposal.class, id);
     }
 
-    List<GovernanceProposal> newest(int rowsMax) {
+    List<GovernanceProposal> newest(int offset, int rowsMax) {
         return session.createQuery(
                         "from GovernanceProposal p order by p.createdAt desc, p.id", GovernanceProposal.class)
+                .setFirstResult(offset)
                 .setMaxResults(rowsMax)
                 .list();
     }

@@ -53,7 +53,7 @@ public class ProposalService {
     public record NotTaken(String code) implements Outcome {}
 
     private static final Duration OPEN_FOR = Duration.ofDays(14);
-    private static final int ROWS_MAX = 200;
+    public static final int ROWS_MAX = 200;
 
     private final UnitOfWork unitOfWork;
     private final ProposalReader reader;
@@ -156,9 +156,14 @@ public class ProposalService {
                 : new NotTaken("proposals.closed");
     }
 
-    /** Every proposal, newest first. It also sends proposals that a crashed server left ready, and marks old ones as expired. */
+    /** The newest proposals, newest first. It also sends proposals that a crashed server left ready, and marks old ones as expired. */
     public List<View> all() {
-        List<GovernanceProposal> found = proposalCloser.expireAmongNewest(ROWS_MAX);
+        return list(0);
+    }
+
+    /** The same after the first {@code offset}. */
+    public List<View> list(int offset) {
+        List<GovernanceProposal> found = proposalCloser.expireAmongNewest(offset, ROWS_MAX);
         found.stream()
                 .filter(row -> row.state() == GovernanceProposal.State.READY)
                 .forEach(row -> proposalSender.send(row.id()));

@@ -86,9 +86,12 @@ public class CodeDownloadService {
     }
 
     public List<Job> exports() {
-        return jobService.newest().stream()
-                .filter(job -> job.kind().equals(CodeExport.KIND))
-                .toList();
+        return exports(0);
+    }
+
+    /** The jobs that wrote exports, newest first, after the first {@code offset}. */
+    public List<Job> exports(int offset) {
+        return jobService.newestOfKind(CodeExport.KIND, offset);
     }
 
     /** Creates a link to the file of an export. */

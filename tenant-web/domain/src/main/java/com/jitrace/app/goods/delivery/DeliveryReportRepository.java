@@ -19,7 +19,7 @@ class DeliveryReportRepository {
     private static final Sql HAS_OPEN_REPORT =
             Sql.of("SELECT EXISTS (SELECT 1 FROM delivery_report WHERE ended = '' AND kind = 'DAMAGED')");
 
-    /** Most reports on one page, for open and closed ones each. */
+    /** Most open reports that are read at once. */
     static final int ROWS_MAX = 200;
 
     /** The last shipment of some pieces. */
@@ -47,12 +47,14 @@ class DeliveryReportRepository {
                 .list();
     }
 
-    /** Closed reports, the most recently closed first. */
-    List<DamagedOrMissingGoodsReport> ended() {
+    /** Open reports, newest first, and then closed ones, the most recently closed first. */
+    List<DamagedOrMissingGoodsReport> list(int offset, int rowsMax) {
         return session.createQuery(
-                        "from DamagedOrMissingGoodsReport d where d.ended <> '' order by d.changedAt desc, d.ref, d.firstIndex",
+                        "from DamagedOrMissingGoodsReport d order by case when d.ended = '' then 0 else 1 end,"
+                                + " case when d.ended = '' then d.reportedAt else d.changedAt end desc, d.ref, d.firstIndex, d.id",
                         DamagedOrMissingGoodsReport.class)
-                .setMaxResults(ROWS_MAX)
+                .setFirstResult(offset)
+                .setMaxResults(rowsMax)
                 .list();
     }
 

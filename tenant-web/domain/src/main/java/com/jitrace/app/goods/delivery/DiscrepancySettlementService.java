@@ -15,7 +15,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 
 /**
  * Closes reports of missing and damaged pieces: each side sees where the pieces are and gets the decisions that are open to it. A decision becomes
@@ -23,6 +23,8 @@ import java.util.stream.Stream;
  */
 @ApplicationScoped
 public class DiscrepancySettlementService {
+    public static final int REPORTS_MAX = 400;
+
     /** Key of the text for an unknown report. */
     public static final String UNKNOWN = "delivery.unknown-report";
 
@@ -77,16 +79,25 @@ public class DiscrepancySettlementService {
     /** Reports about deliveries that this organisation sent or received: first the open ones, then the most recently closed. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<DamagedOrMissingPieces> all() {
-        return lines(unitOfWork.user(), true);
+        return list(0).stream().flatMap(List::stream).toList();
+    }
+
+    /** The same by report, after the first {@code offset} reports. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
+    public List<List<DamagedOrMissingPieces>> list(int offset) {
+        return lines(unitOfWork.user(), () -> deliveryReportRepository.list(offset, REPORTS_MAX));
     }
 
     /** The open reports. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<DamagedOrMissingPieces> newest() {
-        return lines(unitOfWork.user(), false);
+        return lines(unitOfWork.user(), deliveryReportRepository::open).stream()
+                .flatMap(List::stream)
+                .toList();
     }
 
-    private List<DamagedOrMissingPieces> lines(SignedInUser who, boolean withEnded) {
+    private List<List<DamagedOrMissingPieces>> lines(
+            SignedInUser who, Supplier<List<DamagedOrMissingGoodsReport>> reports) {
         OrganisationId self = who.organisation();
         unitOfWork.inDatabaseOf(self, () -> {
             damagedOrMissingPieceTracker
@@ -94,13 +105,11 @@ public class DiscrepancySettlementService {
                     .forEach(report -> eventPublisher.publish(report.change()));
             return true;
         });
-        return unitOfWork.inDatabaseOf(self, () -> {
-            return Stream.concat(
-                            deliveryReportRepository.open().stream(),
-                            withEnded ? deliveryReportRepository.ended().stream() : Stream.of())
-                    .flatMap(report -> damagedOrMissingPieceTracker.lines(who, report).stream())
-                    .toList();
-        });
+        return unitOfWork.inDatabaseOf(
+                self,
+                () -> reports.get().stream()
+                        .map(report -> damagedOrMissingPieceTracker.lines(who, report))
+                        .toList());
     }
 
     /**

@@ -41,8 +41,14 @@ class ApprovalRequestRepository {
         return RowLocks.lock(session, ApprovalRequest.class, id);
     }
 
-    List<ApprovalRequest> newest(int rowsMax) {
-        return session.createQuery("from ApprovalRequest r order by r.askedAt desc, r.id", ApprovalRequest.class)
+    /** Those that this account made, and all of these kinds. */
+    List<ApprovalRequest> newest(String accountId, List<String> kinds, int offset, int rowsMax) {
+        return session.createQuery(
+                        "from ApprovalRequest r where r.askedBy = :account or r.kind in :kinds order by r.askedAt desc, r.id",
+                        ApprovalRequest.class)
+                .setParameter("account", accountId)
+                .setParameterList("kinds", kinds)
+                .setFirstResult(offset)
                 .setMaxResults(rowsMax)
                 .list();
     }

@@ -168,10 +168,27 @@ public class ApprovalService {
         Role.AUDITOR
     })
     public List<ApprovalRequest> all() {
+        return list(0);
+    }
+
+    /** The same after the first {@code offset}. */
+    @Allowed({
+        Role.OPERATOR,
+        Role.BRAND_ADMIN,
+        Role.BRAND_USER,
+        Role.DISTRIBUTOR,
+        Role.SUPPLIER,
+        Role.CLERK,
+        Role.AUDITOR
+    })
+    public List<ApprovalRequest> list(int offset) {
         SignedInUser who = unitOfWork.user();
-        return unitOfWork.inDatabaseOf(who.organisation(), () -> approvalRequestRepository.newest(ROWS_MAX)).stream()
-                .filter(request -> request.isAskedBy(who) || isForRole(request, who))
+        List<String> kinds = decidables.stream()
+                .filter(handler -> handler.deciders().stream().anyMatch(who::has))
+                .map(ApprovalHandler::kind)
                 .toList();
+        return unitOfWork.inDatabaseOf(
+                who.organisation(), () -> approvalRequestRepository.newest(who.accountId(), kinds, offset, ROWS_MAX));
     }
 
     /** One of these requests. */

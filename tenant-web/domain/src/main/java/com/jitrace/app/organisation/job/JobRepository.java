@@ -82,6 +82,14 @@ public class JobRepository {
         session.persist(job);
     }
 
+    List<Job> newestOfKind(String kind, int offset, int rowsMax) {
+        return session.createQuery("from Job j where j.kind = :kind order by j.createdAt desc, j.id", Job.class)
+                .setParameter("kind", kind)
+                .setFirstResult(offset)
+                .setMaxResults(rowsMax)
+                .list();
+    }
+
     List<Job> newest(int rowsMax) {
         return session.createQuery("from Job j order by j.createdAt desc, j.id", Job.class)
                 .setMaxResults(rowsMax)

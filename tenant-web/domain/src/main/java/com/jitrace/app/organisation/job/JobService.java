@@ -97,6 +97,12 @@ public class JobService {
         return unitOfWork.inTransaction(() -> jobRepository.newest(ROWS_MAX));
     }
 
+    /** The same for one kind, after the first {@code offset}. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+    public List<Job> newestOfKind(String kind, int offset) {
+        return unitOfWork.inTransaction(() -> jobRepository.newestOfKind(kind, offset, ROWS_MAX));
+    }
+
     @Allowed({
         Role.OPERATOR,
         Role.BRAND_ADMIN,

@@ -21,7 +21,7 @@ public record PartOrder(
         int inTime,
         State state) {
     /** Most orders in one list; unfinished ones come first. */
-    static final int ROWS_MAX = 1_000;
+    public static final int ROWS_MAX = 1_000;
 
     /** The supplier's party, the part number's id and the manufacturer's own number of the order. */
     public record Key(String party, String product, String number) {

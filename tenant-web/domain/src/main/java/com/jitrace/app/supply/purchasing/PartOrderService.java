@@ -121,7 +121,12 @@ public class PartOrderService {
     /** The manufacturer's orders, late ones first. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<PartOrder> placed() {
-        return work.inTransaction(() -> partOrderRepository.placed(today()));
+        return listPlaced(0);
+    }
+
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+    public List<PartOrder> listPlaced(int offset) {
+        return work.inTransaction(() -> partOrderRepository.placed(today(), offset));
     }
 
     Optional<PartOrder> findOpen(PartOrder.Key key) {
@@ -138,8 +143,20 @@ public class PartOrderService {
     /** The orders that the signed-in supplier got. */
     @Allowed(Role.SUPPLIER)
     public List<PartOrder> received() {
-        return supplierManufacturerAccessService.each(
-                customer -> partOrderRepository.received(customer.name(), customer.party(), today()));
+        return supplierManufacturerAccessService.each(customer ->
+                partOrderRepository.received(customer.name(), customer.party(), today(), PartOrder.ROWS_MAX));
+    }
+
+    /** One page of the orders of all manufacturers. */
+    @Allowed(Role.SUPPLIER)
+    public List<PartOrder> listReceived(int offset) {
+        return supplierManufacturerAccessService
+                .each(customer -> partOrderRepository.received(
+                        customer.name(), customer.party(), today(), offset + PartOrder.ROWS_MAX))
+                .stream()
+                .skip(offset)
+                .limit(PartOrder.ROWS_MAX)
+                .toList();
     }
 
     private boolean isOpen(PartOrder.Key key) {

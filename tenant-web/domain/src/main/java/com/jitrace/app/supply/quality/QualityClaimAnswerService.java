@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 @ApplicationScoped
 @Allowed({Role.SUPPLIER, Role.BRAND_ADMIN, Role.DISTRIBUTOR})
 public class QualityClaimAnswerService {
+    public static final int ROWS_MAX = 500;
     public static final int ANSWER_CHARACTERS_MAX = 1_000;
 
     /** The result. */
@@ -60,7 +61,20 @@ public class QualityClaimAnswerService {
     }
 
     public List<QualityClaimView> all() {
-        return supplierManufacturerAccessService.each(customer -> qualityClaimRepository.ofSupplier(customer)).stream()
+        return supplierManufacturerAccessService
+                .each(customer -> qualityClaimRepository.ofSupplier(customer, ROWS_MAX))
+                .stream()
+                .map(this::aboutOwnItems)
+                .toList();
+    }
+
+    /** One page of the claims of all manufacturers. */
+    public List<QualityClaimView> list(int offset) {
+        return supplierManufacturerAccessService
+                .each(customer -> qualityClaimRepository.ofSupplier(customer, offset + ROWS_MAX))
+                .stream()
+                .skip(offset)
+                .limit(ROWS_MAX)
                 .map(this::aboutOwnItems)
                 .toList();
     }

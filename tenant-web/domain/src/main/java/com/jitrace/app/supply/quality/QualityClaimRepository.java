@@ -17,8 +17,6 @@ import org.hibernate.Session;
 /** Reads and writes the table {@code quality_claim} in the open database. */
 @Dependent
 class QualityClaimRepository {
-    private static final int ROWS_MAX = 500;
-
     private static final String ROWS = """
         SELECT c.*, ? AS partner, n.words, n.remedy, n.severity, n.state = 'CLOSED' AS settled,
                COALESCE((SELECT p.name FROM product p WHERE p.id = (?)), '') AS part
@@ -33,12 +31,16 @@ class QualityClaimRepository {
     }
 
     private List<QualityClaimView> list(Sql partnerName, Sql wanted) {
+        return list(partnerName, wanted, QualityClaimAnswerService.ROWS_MAX);
+    }
+
+    private List<QualityClaimView> list(Sql partnerName, Sql wanted, int rowsMax) {
         return Sql.of(
                         ROWS,
                         partnerName,
                         BatchLotAndProductQueries.productOf(Sql.of("LEFT(c.items, 5)")),
                         wanted,
-                        ROWS_MAX)
+                        rowsMax)
                 .list(session, row -> {
                     QualityClaimView.State last = QualityClaimView.State.valueOf(row.getString("state"));
                     return new QualityClaimView(
@@ -60,8 +62,8 @@ class QualityClaimRepository {
                 });
     }
 
-    List<QualityClaimView> ofSupplier(SupplierManufacturerAccessService.Customer customer) {
-        return list(Sql.of("?", customer.name()), Sql.of("c.party_id = ?", customer.party()));
+    List<QualityClaimView> ofSupplier(SupplierManufacturerAccessService.Customer customer, int rowsMax) {
+        return list(Sql.of("?", customer.name()), Sql.of("c.party_id = ?", customer.party()), rowsMax);
     }
 
     /** One statement, so that it cannot overwrite an answer that arrives meanwhile. */

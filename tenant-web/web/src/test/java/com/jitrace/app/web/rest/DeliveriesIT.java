@@ -73,6 +73,12 @@ class DeliveriesIT {
         assertThat(reports(SENDER)).contains("DAMAGED 8-8 GOING_BACK");
         decide(SENDER, 8, "TAKE_BACK");
         assertBothSee("DAMAGED 8-8 WITH_SENDER", "MISSING 9-10 WITH_SENDER", "MISSING 11-11 WRITTEN_OFF");
+
+        Reply first = SENDER.get("receipts/reports?limit=1").expect(200);
+        Reply second = SENDER.get(first.header("Link").replaceAll("^<|>.*", "")).expect(200);
+        assertThat(SENDER.list("receipts/reports"))
+                .startsWith(Stream.concat(first.rows().stream(), second.rows().stream())
+                        .toArray(JsonObject[]::new));
         assertThat(wine.state(11)).isEqualTo("CANCELLED");
         assertThat(wine.acts(9)).containsExactly("release", "ship", "correct");
         SHOP.expects(Body.codes(wine.code(9)));

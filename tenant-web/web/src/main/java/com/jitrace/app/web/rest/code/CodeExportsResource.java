@@ -4,6 +4,7 @@ import com.jitrace.app.goods.code.CodeDownloadService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -27,7 +28,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
-import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -59,8 +59,9 @@ public class CodeExportsResource {
     @GET
     @RequiredApiScope(ApiKeyScope.CODES)
     @Operation(operationId = "listExports", summary = "List the jobs that wrote exports", description = "Newest first.")
-    public List<JobResponse> all() {
-        return codeDownloadService.exports().stream().map(JobResponse::of).toList();
+    @APIResponseSchema(value = JobResponse[].class, responseCode = "200")
+    public Response all(@BeanParam PageParameters slice) {
+        return slice.list(JobService.ROWS_MAX, codeDownloadService::exports, JobResponse::of);
     }
 
     @GET

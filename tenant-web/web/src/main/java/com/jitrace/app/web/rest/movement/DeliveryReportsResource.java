@@ -7,12 +7,14 @@ import com.jitrace.app.goods.delivery.ReportedPieceState;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.PlaceFields;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -97,11 +99,16 @@ public class DeliveryReportsResource {
     @Operation(
             operationId = "listDeliveryReports",
             summary = "List missing and damaged pieces",
-            description = "Open reports come first.")
-    public List<DeliveryReport> all() {
-        return discrepancySettlementService.all().stream()
-                .map(DeliveryReport::of)
-                .toList();
+            description =
+                    "Open reports come first. A report can have several rows; `offset` and `limit` count reports.")
+    @APIResponseSchema(value = DeliveryReport[].class, responseCode = "200")
+    public Response all(@BeanParam PageParameters slice) {
+        List<List<DamagedOrMissingPieces>> reports =
+                slice.read(DiscrepancySettlementService.REPORTS_MAX, discrepancySettlementService::list);
+        return slice.answer(
+                DiscrepancySettlementService.REPORTS_MAX,
+                reports.stream().flatMap(List::stream).map(DeliveryReport::of).toList(),
+                reports.size());
     }
 
     @POST

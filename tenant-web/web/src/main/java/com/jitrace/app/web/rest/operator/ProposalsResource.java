@@ -3,6 +3,7 @@ package com.jitrace.app.web.rest.operator;
 import com.jitrace.app.governance.ProposalService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RequestWithAlternatives;
 import com.jitrace.app.web.rest.RestResponses;
@@ -10,6 +11,7 @@ import com.jitrace.app.web.rest.SentRequestFields;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -53,8 +55,9 @@ public class ProposalsResource {
 
     @GET
     @Operation(operationId = "listProposals", summary = "List proposals")
-    public List<ProposalResponse> all() {
-        return proposalService.all().stream().map(ProposalResponse::of).toList();
+    @APIResponseSchema(value = ProposalResponse[].class, responseCode = "200")
+    public Response all(@BeanParam PageParameters slice) {
+        return slice.list(ProposalService.ROWS_MAX, proposalService::list, ProposalResponse::of);
     }
 
     @GET

@@ -9,11 +9,13 @@ import com.jitrace.app.supply.purchasing.PartOrder;
 import com.jitrace.app.supply.purchasing.PartOrderService;
 import com.jitrace.app.supply.purchasing.SupplierUploadLinkService;
 import com.jitrace.app.web.rest.AcceptsFieldsOf;
+import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -95,9 +97,10 @@ public class PartOrdersResource {
     @Operation(
             operationId = "listPartOrders",
             summary = "List the orders placed with suppliers",
-            description = "Up to 1,000 orders, late ones first, then the other unfinished ones.")
-    public List<PartOrderResponse> placed() {
-        return partOrderService.placed().stream().map(PartOrderResponse::of).toList();
+            description = "Late ones first, then the other unfinished ones.")
+    @APIResponseSchema(value = PartOrderResponse[].class, responseCode = "200")
+    public Response placed(@BeanParam PageParameters slice) {
+        return slice.list(PartOrder.ROWS_MAX, partOrderService::listPlaced, PartOrderResponse::of);
     }
 
     @GET
@@ -106,9 +109,10 @@ public class PartOrdersResource {
     @Operation(
             operationId = "listReceivedPartOrders",
             summary = "List the orders that a supplier received",
-            description = "Up to 1,000 orders of each manufacturer, late ones first, then the other unfinished ones.")
-    public List<PartOrderResponse> received() {
-        return partOrderService.received().stream().map(PartOrderResponse::of).toList();
+            description = "By manufacturer: late ones first, then the other unfinished ones.")
+    @APIResponseSchema(value = PartOrderResponse[].class, responseCode = "200")
+    public Response received(@BeanParam PageParameters slice) {
+        return slice.list(PartOrder.ROWS_MAX, partOrderService::listReceived, PartOrderResponse::of);
     }
 
     @POST

@@ -3,10 +3,12 @@ package com.jitrace.app.web.rest.quality;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.quality.QualityClaimAnswerService;
+import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -18,6 +20,7 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** The quality notices that manufacturers sent to the signed-in supplier, and its answers. */
 @Path("claims")
@@ -40,11 +43,10 @@ public class QualityClaimsResource {
     @Operation(
             operationId = "listSupplierClaims",
             summary = "List the claims that a supplier received",
-            description = "The newest 500 of each manufacturer. Listing them does not mark them as read.")
-    public List<SentQualityClaim> all() {
-        return qualityClaimAnswerService.all().stream()
-                .map(SentQualityClaim::of)
-                .toList();
+            description = "By manufacturer, newest first. Listing them does not mark them as read.")
+    @APIResponseSchema(value = SentQualityClaim[].class, responseCode = "200")
+    public Response all(@BeanParam PageParameters slice) {
+        return slice.list(QualityClaimAnswerService.ROWS_MAX, qualityClaimAnswerService::list, SentQualityClaim::of);
     }
 
     @POST

@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.approval.ApprovalService;
+import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.Problem;
@@ -12,6 +13,7 @@ import com.jitrace.app.web.security.RestExceptionMapper;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -84,10 +86,10 @@ public class ApprovalsResource {
     @Operation(
             operationId = "listApprovals",
             summary = "List requests that need two people",
-            description = "Those that the caller made or can decide, among the organisation's newest "
-                    + ApprovalService.ROWS_MAX + ".")
-    public List<ApprovalAnswer> all() {
-        return approvalService.all().stream().map(ApprovalAnswer::of).toList();
+            description = "Those that the caller made or can decide, newest first.")
+    @APIResponseSchema(value = ApprovalAnswer[].class, responseCode = "200")
+    public Response all(@BeanParam PageParameters slice) {
+        return slice.list(ApprovalService.ROWS_MAX, approvalService::list, ApprovalAnswer::of);
     }
 
     @GET

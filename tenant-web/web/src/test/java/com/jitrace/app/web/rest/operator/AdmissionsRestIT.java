@@ -64,6 +64,10 @@ class AdmissionsRestIT {
                 OPERATOR.record(ORGANISATION + "/licences", licence(200_000)).getString("proposal");
         assertThat(row("proposals", "proposal", id)).doesNotContainKeys("toSign", "invitation");
         assertThat(OPERATOR.read("proposals/" + id)).containsKey("toSign");
+        assertThat(OPERATOR.get("proposals?limit=1").header("Link")).contains("proposals?offset=1&limit=1");
+        assertThat(OPERATOR.list("proposals?offset=1"))
+                .noneMatch(row -> row.getString("proposal")
+                        .equals(OPERATOR.list("proposals?limit=1").getFirst().getString("proposal")));
         assertThat(OPERATOR.post(
                                 "proposals/" + id + "/approvals",
                                 Body.of("operator", "op1").and("signatures", JsonValue.NULL))
