@@ -169,6 +169,9 @@ class LeavingIT {
 
         assertThat(accountService.signIn(login, PASSWORD)).isInstanceOf(AccountService.WrongNameOrPassword.class);
         assertThat(APPLICATION.the(ApiKeyAuthenticator.class).holder(key)).isEmpty();
+        assertThat(databases.of(
+                        brand.id(), Sql.of("SELECT DISTINCT CONCAT(who, subject, address) FROM security_event")::texts))
+                .containsExactlyInAnyOrder("", "JiTrace");
         assertThat(accountService.standing(brand.person(Role.BRAND_ADMIN).accountId()))
                 .isEmpty();
         assertThat(APPLICATION.the(VerdictService.class).verify(code(ref)).state())

@@ -255,7 +255,13 @@ public class ItemCodeAccessService {
             Party partner, String name, CodePurpose purpose, String ref, long count) {
         Optional<BatchCache.Batch> allowed =
                 batchCache.of(partner.tenant(), ref).filter(batch -> allows(partner.id(), purpose, batch.facts()));
-        if (allowed.isPresent() && purpose.isLogged()) {
+        if (allowed.isPresent() && purpose == CodePurpose.DRAWN_LIST) {
+            // these codes leave as a file without a second person, so no delivery may be missing from the log
+            log.recordOfPartner(
+                    name,
+                    SecurityEvent.Kind.CODES_READ,
+                    subject(purpose, ref, addRead(partner.id(), purpose, ref, count)));
+        } else if (allowed.isPresent() && purpose.isLogged()) {
             countRead(partner.id(), purpose, ref, count)
                     .ifPresent(total ->
                             log.recordOfPartner(name, SecurityEvent.Kind.CODES_READ, subject(purpose, ref, total)));

@@ -38,10 +38,7 @@ class AccountTables implements TableOwner {
                 DatabaseTable.ofOrganisation("security_event")
                         .exported()
                         .erasedAfter(
-                                SecurityLog.PERSONAL_DATA_KEPT,
-                                "at",
-                                "erased = 0",
-                                "erased = 1, who = '', subject = '', address = ''"),
+                                SecurityLog.PERSONAL_DATA_KEPT, "at", "erased = 0", SecurityEventRepository.ERASURE),
                 DatabaseTable.ofOrganisation("security_head"),
                 DatabaseTable.ofControlDatabase("support_grant"));
     }

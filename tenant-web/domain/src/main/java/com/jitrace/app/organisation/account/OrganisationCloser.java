@@ -65,7 +65,7 @@ public class OrganisationCloser {
         accountOrganisationQueries.markEnded(organisation);
         databases.afterCommit(() -> {
             ids.forEach(accountService::changed);
-            log.recordOfInstallation(organisation, SecurityEvent.Kind.ENDED, "");
+            log.close(organisation);
         });
     }
 }

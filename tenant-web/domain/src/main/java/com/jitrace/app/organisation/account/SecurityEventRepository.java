@@ -14,6 +14,7 @@ import org.hibernate.Session;
 /** Reads and writes the tables {@code security_event} and {@code security_head} in the open database. */
 @Dependent
 public class SecurityEventRepository {
+    static final String ERASURE = "erased = 1, who = '', subject = '', address = ''";
 
     private final Session session;
 
@@ -77,6 +78,10 @@ public class SecurityEventRepository {
 
     void insert(SecurityEvent securityEvent) {
         session.persist(securityEvent);
+    }
+
+    void erasePersonalData() {
+        Sql.of("UPDATE security_event SET " + ERASURE + " WHERE erased = 0").execute(session);
     }
 
     void setHead(String hash) {

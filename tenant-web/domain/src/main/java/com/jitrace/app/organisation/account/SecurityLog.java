@@ -105,6 +105,15 @@ public class SecurityLog {
         }
     }
 
+    /** Erases the names, subjects and addresses of all entries, and records that the organisation has ended. */
+    void close(OrganisationId organisation) {
+        databases.inTransaction(organisation, () -> {
+            securityEventRepository.erasePersonalData();
+            recordOfInstallation(SecurityEvent.Kind.ENDED, "");
+            return true;
+        });
+    }
+
     /** Only notes it: even work on another thread slows the answer enough to tell that the name exists. */
     void recordRefusalLater(Account account) {
         SecurityEvent entry = entry(SecurityEvent.Kind.SIGN_IN_REFUSED, account.id(), account.displayName(), "");

@@ -344,6 +344,22 @@ class SupplierSheetsIT {
     }
 
     @Test
+    void eachFileOfDrawnCodesIsInTheManufacturersLogUnderItsSupplier() {
+        TestPartner maker = BRAND.newPartner("Logged");
+        String ref = TestSupply.drawn(BRAND, maker, 2).parts().ref();
+        String log = "people/security-log?kind=CODES_READ&q=" + ref;
+        int before = BRAND.admin.list(log).size();
+
+        for (int file = 0; file < 3; file++) {
+            maker.supplier.send("POST", "supplies/draws/" + ref + "/labels").expect(200);
+        }
+
+        assertThat(BRAND.admin.list(log))
+                .hasSize(before + 3)
+                .allMatch(entry -> entry.toString().contains("Logged"));
+    }
+
+    @Test
     void aSupplierGetsATemplateAndLabelsForItsPartNumber() {
         TestPartner maker = BRAND.newPartner("New");
         TestSupply supply = TestSupply.drawn(BRAND, maker, 2);
