@@ -41,6 +41,8 @@ public enum AlertKind {
     UNRELEASED_REGISTRATION(true),
     /** A receiver has reported goods missing. */
     NOT_ARRIVED(true),
+    /** A partner's EPCIS event calls goods recalled, stolen or damaged. */
+    PARTNER_REPORT(true),
     LATE_SHIPMENT(false),
     /** A transport's positions jump, or its goods were received far from them. */
     IMPLAUSIBLE_WAY(true),
@@ -88,6 +90,7 @@ public enum AlertKind {
                     REFUSED_ATTEMPT,
                     FOREIGN_RETURN,
                     NOT_ARRIVED,
+                    PARTNER_REPORT,
                     IMPLAUSIBLE_WAY,
                     SHOP_VISIT -> "a.items";
             case LATE_SHIPMENT -> "a.items / " + LATE_ITEMS_PER_LOSS;

@@ -43,6 +43,7 @@
  *   <tr><td>{@code LATE_SHIPMENT} <td>a partner that records receipts <td>shipments are late <td>never
  *   <tr><td>{@code CONSUMER_REPORT} <td>a partner, product and kind of report <td>a consumer reports a problem <td>see
  *       cases
+ *   <tr><td>{@code PARTNER_REPORT} <td>a partner, disposition and batch or lot <td>its EPCIS event has that disposition <td>never
  *   <tr><td>{@code TEST_PURCHASE}, {@code SHOP_VISIT} <td>a visit <td>a person records it <td>never
  * </table>
  *

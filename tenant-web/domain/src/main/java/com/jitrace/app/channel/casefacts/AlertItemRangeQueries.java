@@ -71,6 +71,7 @@ class AlertItemRangeQueries {
                         finding.partner(),
                         goods.ref());
             case FOREIGN_RETURN -> ReturnByNonSellerQueries.of(finding.partner(), goods.ref());
+            case PARTNER_REPORT -> PartnerGoodsReportRepository.itemsOf(finding);
             case IMPLAUSIBLE_WAY -> TransportedGoodsRepository.goodsOf(finding.subject());
             case NOT_ARRIVED ->
                 Sql.of(

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /**
- * The facts of an alert as they are at this time, in the caller's transaction on the brand's database.
+ * The facts of an alert as they are at this time, in the caller's transaction on the brand's database. The items and checks of a
+ * decided case are those of its decision.
  *
  * @param now milliseconds since 1970
  */
@@ -32,6 +33,7 @@ public record CaseFactQueries(
         CityCheckQueries cityCheckQueries,
         TerritoryQueries territoryQueries,
         ItemHistoryQueries itemHistoryQueries,
+        DecidedCaseRepository decidedCaseRepository,
         Session session,
         Alert alert,
         long now) {
@@ -61,6 +63,9 @@ public record CaseFactQueries(
     }
 
     public AlertCaseItems items() {
+        if (decidedCaseRepository.isKept(alert)) {
+            return decidedCaseRepository.items(alert);
+        }
         List<AlertItemShipmentQueries.Stretch> stretches = Sql.of(
                         "SELECT * FROM (?) s ORDER BY ref, first_index LIMIT ?", stretches(), STRETCHES_MAX + 1)
                 .list(
@@ -80,7 +85,9 @@ public record CaseFactQueries(
 
     /** All checks of the alert's items, newest first. */
     public List<DailyCheckCount> checks() {
-        return checks(cityCheckQueries, session, stretches());
+        return decidedCaseRepository.isKept(alert)
+                ? decidedCaseRepository.checks(alert)
+                : checks(cityCheckQueries, session, stretches());
     }
 
     private static List<DailyCheckCount> checks(CityCheckQueries cityCheckQueries, Session session, Sql items) {
@@ -165,7 +172,9 @@ public record CaseFactQueries(
     }
 
     private Sql stretches() {
-        return alertRangeQueries.of(alert, now);
+        return decidedCaseRepository.hasAllItems(alert)
+                ? decidedCaseRepository.stretches(alert)
+                : alertRangeQueries.of(alert, now);
     }
 
     /** Holds what each {@link CaseFactQueries} needs, so that its callers do not. */
@@ -177,6 +186,7 @@ public record CaseFactQueries(
         private final TerritoryQueries territoryQueries;
         private final Session session;
         private final ItemHistoryQueries itemHistoryQueries;
+        private final DecidedCaseRepository decidedCaseRepository;
 
         @Inject
         Factory(
@@ -185,13 +195,15 @@ public record CaseFactQueries(
                 CityCheckQueries cityCheckQueries,
                 TerritoryQueries territoryQueries,
                 Session session,
-                ItemHistoryQueries itemHistoryQueries) {
+                ItemHistoryQueries itemHistoryQueries,
+                DecidedCaseRepository decidedCaseRepository) {
             this.alertItemRangeQueries = alertItemRangeQueries;
             this.alertItemShipmentQueries = alertItemShipmentQueries;
             this.cityCheckQueries = cityCheckQueries;
             this.territoryQueries = territoryQueries;
             this.session = session;
             this.itemHistoryQueries = itemHistoryQueries;
+            this.decidedCaseRepository = decidedCaseRepository;
         }
 
         public CaseFactQueries create(Alert alert, long now) {
@@ -201,6 +213,7 @@ public record CaseFactQueries(
                     cityCheckQueries,
                     territoryQueries,
                     itemHistoryQueries,
+                    decidedCaseRepository,
                     session,
                     alert,
                     now);

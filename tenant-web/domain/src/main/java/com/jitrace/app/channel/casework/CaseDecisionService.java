@@ -4,6 +4,8 @@ import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFilter;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.channel.casefacts.CaseFactQueries;
+import com.jitrace.app.channel.casefacts.DecidedCaseRepository;
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
 import com.jitrace.app.consumer.scananalysis.CodeCopyMark;
 import com.jitrace.app.organisation.account.Allowed;
@@ -33,6 +35,8 @@ public class CaseDecisionService {
     private final AlertRepository alertRepository;
     private final CaseTimelineRepository caseTimelineRepository;
     private final CheckHistoryRepository checkHistoryRepository;
+    private final CaseFactQueries.Factory caseFactQueriesFactory;
+    private final DecidedCaseRepository decidedCaseRepository;
 
     @Inject
     CaseDecisionService(
@@ -42,7 +46,9 @@ public class CaseDecisionService {
             CodeCheckHistoryViewService codeCheckHistoryViewService,
             AlertRepository alertRepository,
             CaseTimelineRepository caseTimelineRepository,
-            CheckHistoryRepository checkHistoryRepository) {
+            CheckHistoryRepository checkHistoryRepository,
+            CaseFactQueries.Factory caseFactQueriesFactory,
+            DecidedCaseRepository decidedCaseRepository) {
         this.unitOfWork = unitOfWork;
         this.log = log;
         this.eventPublisher = eventPublisher;
@@ -50,6 +56,8 @@ public class CaseDecisionService {
         this.alertRepository = alertRepository;
         this.caseTimelineRepository = caseTimelineRepository;
         this.checkHistoryRepository = checkHistoryRepository;
+        this.caseFactQueriesFactory = caseFactQueriesFactory;
+        this.decidedCaseRepository = decidedCaseRepository;
     }
 
     /** Of two people who decide at once, the second gets {@link CaseStepResult#ALREADY_DECIDED}. */
@@ -131,6 +139,9 @@ public class CaseDecisionService {
         if (decision == CaseDecision.CONFIRMED || decision == CaseDecision.COPIED) {
             alertRepository.namePartner(id);
         }
+        CaseFactQueries facts =
+                caseFactQueriesFactory.create(alertRepository.find(id).orElseThrow(), now);
+        decidedCaseRepository.insert(facts.alert(), facts.items(), facts.checks());
         caseTimelineRepository.add(
                 id,
                 new CaseTimelineEntry(

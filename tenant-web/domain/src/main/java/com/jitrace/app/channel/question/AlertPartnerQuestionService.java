@@ -131,7 +131,7 @@ public class AlertPartnerQuestionService {
     private PartnerCaseQuestion.AskedGoods goods(Alert alert) {
         AlertCaseItems items =
                 caseFactQueriesFactory.create(alert, unitOfWork.now()).items();
-        boolean scanned = Set.of(AlertKind.REFUSED_ATTEMPT, AlertKind.FOREIGN_RETURN)
+        boolean scanned = Set.of(AlertKind.REFUSED_ATTEMPT, AlertKind.FOREIGN_RETURN, AlertKind.PARTNER_REPORT)
                 .contains(alert.finding().kind());
         List<CaseItemGroup> lines = items.lines().stream()
                 .filter(line -> scanned || line.holder().isEmpty())

@@ -289,6 +289,42 @@ class EpcisCaptureIT {
     }
 
     @Test
+    void aPartnersReportOfARecallTheftOrDamageAlertsTheBrand() {
+        Batch cans = BRAND.released(BRAND.product("Can"), 4);
+        BRAND.admin.record("lots/assignments", cans.items(3, 3).and("lot", "C-3"));
+
+        SELLER.captured(
+                step("holding", epc(cans, 0)).add("disposition", "stolen"),
+                step("inspecting", epc(cans, 0), epc(cans, 1)).add("disposition", "stolen"),
+                step("inspecting", epc(cans, 2)).add("disposition", "damaged"),
+                step("inspecting", epc(cans, 3)).add("disposition", "active"),
+                step("holding")
+                        .add("disposition", "recalled")
+                        .add(
+                                "quantityList",
+                                Json.createArrayBuilder()
+                                        .add(Json.createObjectBuilder()
+                                                .add("epcClass", "https://id.gs1.org/01/" + cans.gtin() + "/10/C-3"))));
+        MAKER.captured(step("inspecting", epc(cans, 1)).add("disposition", "damaged"));
+
+        List<JsonObject> alerts = BRAND.admin.list("alerts").stream()
+                .filter(alert -> alert.getString("kind").equals("PARTNER_REPORT")
+                        && alert.toString().contains(cans.product()))
+                .toList();
+        assertThat(alerts)
+                .map(alert -> alert.getString("strength") + " " + alert.getInt("items"))
+                .containsExactlyInAnyOrder("STRONG 2", "MEDIUM 1", "STRONG 0");
+        assertThat(alerts).allMatch(alert -> alert.toString().contains(DEALER.party));
+        assertThat(alerts)
+                .filteredOn(alert -> alert.getInt("items") == 2)
+                .allSatisfy(stolen -> assertThat(BRAND.admin
+                                .get("alerts/" + stolen.get("id") + "/items")
+                                .expect(200)
+                                .text())
+                        .contains(cans.ref(), "\"first\":0", "\"last\":1"));
+    }
+
+    @Test
     void aPartnersEventIsKeptWordForWordAndProvedAgainstTheChain() {
         String sent = document(
                         step("storing", first),

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the steps of a document's events for the signed-in user. It moves nothing, but adopts the serials that they commission, and holds the goods that they report as recalled or stolen. */
+/** Finds the steps of a document's events for the signed-in user. It moves nothing, but adopts the serials that they commission, and holds the goods that they report as recalled or stolen, or alerts their brand. */
 @ApplicationScoped
 public class EpcisStepPlanner {
     /** A corrective event that comes without its declaration is compared with so many, of so long ago. */
@@ -38,6 +38,7 @@ public class EpcisStepPlanner {
     private final CapturedEntryRepository capturedEntryRepository;
     private final EpcisEventRepository epcisEventRepository;
     private final EpcisStopRecorder epcisStopRecorder;
+    private final EpcisPartnerReportRecorder epcisPartnerReportRecorder;
 
     @Inject
     EpcisStepPlanner(
@@ -48,7 +49,8 @@ public class EpcisStepPlanner {
             EpcisWaypointRecorder epcisWaypointRecorder,
             CapturedEntryRepository capturedEntryRepository,
             EpcisEventRepository epcisEventRepository,
-            EpcisStopRecorder epcisStopRecorder) {
+            EpcisStopRecorder epcisStopRecorder,
+            EpcisPartnerReportRecorder epcisPartnerReportRecorder) {
         this.epcisStopRecorder = epcisStopRecorder;
         this.epcisWaypointRecorder = epcisWaypointRecorder;
         this.unitOfWork = unitOfWork;
@@ -57,6 +59,7 @@ public class EpcisStepPlanner {
         this.epcisSerialAdopter = epcisSerialAdopter;
         this.capturedEntryRepository = capturedEntryRepository;
         this.epcisEventRepository = epcisEventRepository;
+        this.epcisPartnerReportRecorder = epcisPartnerReportRecorder;
     }
 
     /**
@@ -98,6 +101,7 @@ public class EpcisStepPlanner {
             }
         });
         List<EpcisEventMapping> reports = new ArrayList<>();
+        List<EpcisPartnerReportRecorder.ReportedGoods> forBrands = new ArrayList<>();
         for (int place : outline.placesByTime()) {
             ValidatedEpcisEvent event = Objects.requireNonNull(events.get(place));
             EpcisEventMapping mapping = new EpcisEventMapping(
@@ -105,6 +109,7 @@ public class EpcisStepPlanner {
                     event.event(),
                     context,
                     Optional.ofNullable(backlog.rests().get(event.key())));
+            EpcisPartnerReportRecorder.read(event.id(), mapping).ifPresent(forBrands::add);
             if (EpcisStopRecorder.isReport(mapping.event())) {
                 reports.add(mapping);
             } else if (!lots.map(mapping)) {
@@ -116,6 +121,9 @@ public class EpcisStepPlanner {
         }
         boolean refused = allOrNothing && plan.holds().stream().anyMatch(EpcisHoldReason::refuses);
         reports.forEach(report -> report.mapReport(!refused && epcisStopRecorder.hold(report)));
+        if (!refused) {
+            epcisPartnerReportRecorder.alertBrands(context, forBrands);
+        }
         return plan;
     }
 

@@ -62,7 +62,7 @@ public class AlertsPage {
                         LOST_GOODS_CHECKED,
                         LOST_GOODS_RECORDED -> "truck";
                 case UNRELEASED_GOODS_CHECKED, CANCELLED_GOODS_CHECKED -> "code";
-                case CONSUMER_REPORT -> "say";
+                case CONSUMER_REPORT, PARTNER_REPORT -> "say";
                 case TEST_PURCHASE, SHOP_VISIT -> "find";
             };
         }

@@ -1,0 +1,56 @@
+package com.jitrace.app.channel.casefacts;
+
+import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.organisation.upkeep.ScheduledTask;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+
+/** Copies the items and checks of the decided cases that a migration has listed; SQL alone cannot find them. */
+@ApplicationScoped
+class DecidedCaseCopyTask implements ScheduledTask {
+    /** Other organisations have their turn then. */
+    private static final int CASES_PER_RUN_MAX = 100;
+
+    private final UnitOfWork unitOfWork;
+    private final AlertRepository alertRepository;
+    private final DecidedCaseRepository decidedCaseRepository;
+    private final CaseFactQueries.Factory caseFactQueriesFactory;
+
+    @Inject
+    DecidedCaseCopyTask(
+            UnitOfWork unitOfWork,
+            AlertRepository alertRepository,
+            DecidedCaseRepository decidedCaseRepository,
+            CaseFactQueries.Factory caseFactQueriesFactory) {
+        this.unitOfWork = unitOfWork;
+        this.alertRepository = alertRepository;
+        this.decidedCaseRepository = decidedCaseRepository;
+        this.caseFactQueriesFactory = caseFactQueriesFactory;
+    }
+
+    @Override
+    public Schedule schedule(OrganisationId organisation) {
+        return look -> decidedCaseRepository.hasPending() ? look.now() : NEVER;
+    }
+
+    @Override
+    public void run(OrganisationId organisation) {
+        boolean found = true;
+        for (int done = 0; found && done < CASES_PER_RUN_MAX; done++) {
+            found = unitOfWork.inDatabaseOf(organisation, this::copyNext);
+        }
+    }
+
+    private boolean copyNext() {
+        Optional<Alert> decided = decidedCaseRepository.lockPending().flatMap(alertRepository::find);
+        decided.ifPresent(alert -> {
+            CaseFactQueries facts = caseFactQueriesFactory.create(alert, unitOfWork.now());
+            decidedCaseRepository.insert(alert, facts.items(), facts.checks());
+        });
+        return decided.isPresent();
+    }
+}
