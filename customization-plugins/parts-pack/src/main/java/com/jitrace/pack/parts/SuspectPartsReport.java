@@ -12,8 +12,6 @@ import com.jitrace.spi.ItemContext;
 import com.jitrace.spi.Phrase;
 import com.jitrace.spi.ProcessStep;
 import com.jitrace.spi.Report;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.List;
 
 /** Each quality hold and its lifting, with the facts for a report to a customer or to GIDEP. */
@@ -22,7 +20,7 @@ final class SuspectPartsReport {
             "suspects",
             "parts.report.suspects",
             List.of(
-                    "parts.column.day",
+                    "parts.column.report-day",
                     "parts.column.step",
                     "parts.concern",
                     "parts.part-number",
@@ -43,7 +41,7 @@ final class SuspectPartsReport {
             return List.of();
         }
         return List.of(List.of(
-                Phrase.of(LocalDate.ofInstant(step.at(), ZoneOffset.UTC)),
+                Phrase.of(goods.day()),
                 Phrase.key("parts.step." + step.name()),
                 Phrase.value(CONCERN, step.values()),
                 Phrase.value(PART_NUMBER, item.product().values()),

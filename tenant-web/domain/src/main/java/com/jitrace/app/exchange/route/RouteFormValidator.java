@@ -1,16 +1,16 @@
 package com.jitrace.app.exchange.route;
 
 import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.organisation.site.SiteFinder;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.outbound.OutboundException;
 import com.jitrace.app.outbound.OutboundGuard;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.LocalisableMessage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,14 +28,17 @@ class RouteFormValidator {
     private static final int HOOK_SECRET_CHARACTERS_MIN = 24;
 
     private final OutboundGuard guard;
-    private final Clock clock;
     private final ConnectorCaller connectorCaller;
+    private final UnitOfWork unitOfWork;
+    private final SiteFinder siteFinder;
 
     @Inject
-    RouteFormValidator(OutboundGuard guard, Clock clock, ConnectorCaller connectorCaller) {
+    RouteFormValidator(
+            OutboundGuard guard, ConnectorCaller connectorCaller, UnitOfWork unitOfWork, SiteFinder siteFinder) {
         this.connectorCaller = connectorCaller;
         this.guard = guard;
-        this.clock = clock;
+        this.unitOfWork = unitOfWork;
+        this.siteFinder = siteFinder;
     }
 
     /** Stored secrets are kept only for the same server, because otherwise anybody who may edit the route could have them sent to their own. */
@@ -56,7 +59,8 @@ class RouteFormValidator {
                         "since",
                         stored.getOrDefault(
                                 "since",
-                                LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC)
+                                unitOfWork
+                                        .readOnly(() -> siteFinder.dayAt(unitOfWork.now()))
                                         .toString()));
             }
         }

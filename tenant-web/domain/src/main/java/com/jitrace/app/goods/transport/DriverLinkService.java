@@ -10,12 +10,17 @@ import com.jitrace.app.organisation.link.NewSecretLink;
 import com.jitrace.app.organisation.link.SecretLink;
 import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.organisation.link.SecretLinkService;
+import com.jitrace.app.organisation.site.SiteFinder;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -39,6 +44,8 @@ public class DriverLinkService {
     private final SecretLinkService secretLinkService;
     private final DriverLinkHandler driverLinkHandler;
     private final AccessGrantorValidityQueries accessGrantorValidityQueries;
+    private final OrganisationDirectory organisationDirectory;
+    private final SiteFinder siteFinder;
 
     @Inject
     DriverLinkService(
@@ -49,7 +56,9 @@ public class DriverLinkService {
             TransportRepository transportRepository,
             SecretLinkService secretLinkService,
             DriverLinkHandler driverLinkHandler,
-            AccessGrantorValidityQueries accessGrantorValidityQueries) {
+            AccessGrantorValidityQueries accessGrantorValidityQueries,
+            OrganisationDirectory organisationDirectory,
+            SiteFinder siteFinder) {
         this.unitOfWork = unitOfWork;
         this.visibleTransportQueries = visibleTransportQueries;
 
@@ -60,6 +69,8 @@ public class DriverLinkService {
         this.secretLinkService = secretLinkService;
         this.driverLinkHandler = driverLinkHandler;
         this.accessGrantorValidityQueries = accessGrantorValidityQueries;
+        this.organisationDirectory = organisationDirectory;
+        this.siteFinder = siteFinder;
     }
 
     /** Replaces the transport's earlier link. Empty unless this organisation has such a transport on its way. */
@@ -112,24 +123,38 @@ public class DriverLinkService {
         return secretLinkService.listOpen(SecretLinkPurpose.DRIVER, List.of(transport));
     }
 
-    /** Empty for a link that is unknown or has ended. */
-    public Optional<AddedWaypoints> add(String token, List<ReportedPosition> positions) {
+    /**
+     * Empty for a link that is unknown or has ended.
+     *
+     * @param reader gets the time zone of the organisation that gave out the link, if it has one
+     */
+    public Optional<AddedWaypoints> add(String token, Function<Optional<ZoneId>, List<ReportedPosition>> reader) {
         Matcher parts = TOKEN.matcher(token);
         if (!parts.matches()) {
             return Optional.empty();
         }
         String id = parts.group(1);
-        Instant now = Instant.ofEpochMilli(unitOfWork.now());
         return visibleTransportQueries
                 .brandOf(id)
                 .flatMap(brand -> secretLinkService
                         .openAt(brand, token, driverLinkHandler)
-                        .flatMap(party -> unitOfWork.inDatabaseOf(
-                                brand,
-                                () -> transportRepository
-                                        .lock(id)
-                                        .filter(transport -> transport.takesPointsByLink(now))
-                                        .map(transport -> writer.write(
-                                                transport, positions, Waypoint.WaypointSource.DRIVER, party)))));
+                        .flatMap(party -> write(brand, id, party, reader.apply(zoneOf(party)))));
+    }
+
+    private Optional<ZoneId> zoneOf(String party) {
+        return organisationDirectory
+                .partyById(party)
+                .flatMap(grantor -> unitOfWork.readDatabaseOf(grantor.organisation(), siteFinder::chosenZone));
+    }
+
+    private Optional<AddedWaypoints> write(
+            OrganisationId brand, String id, String party, List<ReportedPosition> positions) {
+        Instant now = Instant.ofEpochMilli(unitOfWork.now());
+        return unitOfWork.inDatabaseOf(
+                brand,
+                () -> transportRepository
+                        .lock(id)
+                        .filter(transport -> transport.takesPointsByLink(now))
+                        .map(transport -> writer.write(transport, positions, Waypoint.WaypointSource.DRIVER, party)));
     }
 }

@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
 import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.organisation.job.PrivateResultFile;
+import com.jitrace.app.organisation.site.SiteFinder;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
@@ -24,8 +25,9 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -46,6 +48,7 @@ class PackReportJob implements JobHandler {
     private final PackCaller packCaller;
     private final Clock clock;
     private final ItemEventRepository itemEventRepository;
+    private final SiteFinder siteFinder;
 
     @Inject
     PackReportJob(
@@ -54,13 +57,15 @@ class PackReportJob implements JobHandler {
             PackItemContextFactory packItemContextFactory,
             PackCaller packCaller,
             Clock clock,
-            ItemEventRepository itemEventRepository) {
+            ItemEventRepository itemEventRepository,
+            SiteFinder siteFinder) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.packItemContextFactory = packItemContextFactory;
         this.packCaller = packCaller;
         this.clock = clock;
         this.itemEventRepository = itemEventRepository;
+        this.siteFinder = siteFinder;
     }
 
     @Override
@@ -78,10 +83,11 @@ class PackReportJob implements JobHandler {
             return new JobResult.NotDone("packs.no-report", name);
         }
         PrivateResultFile result = new PrivateResultFile(run);
-        Sheet sheet = new Sheet(run, report.get());
+        ZoneId zone = siteFinder.zoneOf(run.organisation());
+        Sheet sheet = new Sheet(run, report.get(), zone);
         try (Writer out = new OutputStreamWriter(result.open(), StandardCharsets.UTF_8)) {
-            Optional<String> failure =
-                    sheet.write(out, startOf(parameters.text("from"), 0), startOf(parameters.text("to"), 1));
+            Optional<String> failure = sheet.write(
+                    out, startOf(parameters.text("from"), 0, zone), startOf(parameters.text("to"), 1, zone));
             if (failure.isPresent()) {
                 return new JobResult.NotDone(failure.get(), name);
             }
@@ -95,10 +101,10 @@ class PackReportJob implements JobHandler {
                 "");
     }
 
-    private static long startOf(String day, int daysLater) {
+    private static long startOf(String day, int daysLater, ZoneId zone) {
         return LocalDate.parse(day)
                 .plusDays(daysLater)
-                .atStartOfDay(ZoneOffset.UTC)
+                .atStartOfDay(zone)
                 .toInstant()
                 .toEpochMilli();
     }
@@ -106,14 +112,16 @@ class PackReportJob implements JobHandler {
     private final class Sheet {
         private final JobRun run;
         private final IndustryPackReport report;
+        private final ZoneId zone;
         private final Language language;
         private final PackContextPurpose query;
         private long rows;
         private long characters;
 
-        Sheet(JobRun run, IndustryPackReport report) {
+        Sheet(JobRun run, IndustryPackReport report, ZoneId zone) {
             this.run = run;
             this.report = report;
+            this.zone = zone;
             this.language = Language.named(run.parameters().text("language")).orElseThrow();
             this.query = new PackContextPurpose(
                     PackContextPurpose.Purpose.REPORT,
@@ -159,7 +167,10 @@ class PackReportJob implements JobHandler {
                         .map(item -> packCaller.reportRows(
                                 item,
                                 report.report(),
-                                new Report.Goods(group.name(), group.run().count()),
+                                new Report.Goods(
+                                        group.name(),
+                                        group.run().count(),
+                                        LocalDate.ofInstant(Instant.ofEpochMilli(step.happenedAt()), zone)),
                                 language.locale()))
                         .orElse(Optional.of(List.of()));
                 if (answer.isEmpty()) {

@@ -8,9 +8,12 @@ import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.QueryCache;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,6 +27,8 @@ import java.util.function.Predicate;
 /** Finds an organisation's sites: those in its own database, and those that its brands listed for it. Call it outside transactions. */
 @ApplicationScoped
 public class SiteFinder {
+    private static final QueryCache.Query<ZoneId> ZONE = new QueryCache.Query<>("console_zone");
+
     private final Databases databases;
     private final PartnershipService partnershipService;
     private final SiteRepository siteRepository;
@@ -129,6 +134,16 @@ public class SiteFinder {
     /** The time zone of the organisation whose database is open. */
     public ZoneId zone() {
         return chosenZone().orElse(ZoneId.of("UTC"));
+    }
+
+    /** The same for any organisation, outside transactions. */
+    public ZoneId zoneOf(OrganisationId organisation) {
+        return databases.cached(organisation, ZONE, List.of(), this::zone);
+    }
+
+    /** The day of the organisation whose database is open, at this time in milliseconds since 1970. */
+    public LocalDate dayAt(long millis) {
+        return LocalDate.ofInstant(Instant.ofEpochMilli(millis), zone());
     }
 
     /** Empty until the organisation has chosen a zone or listed a site. */

@@ -12,7 +12,7 @@ class SiteTables implements TableOwner {
     @Override
     public List<DatabaseTable> tables() {
         return List.of(
-                DatabaseTable.ofOrganisation("console_zone").exported(),
+                DatabaseTable.ofOrganisation("console_zone").exported().versioned(),
                 DatabaseTable.ofOrganisation("site").exported().versioned(),
                 DatabaseTable.ofOrganisation("site_staff").exported());
     }

@@ -86,12 +86,30 @@ class MeaningOfRequestsIT {
                         .text())
                 .contains("TIME_ZONE");
         assertThat(brand.admin.post(waypoints, points).text()).contains("waypoint.no-offset");
+        String link = brand.admin
+                .post(waypoints.replace("waypoints", "links"), Body.EMPTY)
+                .object()
+                .getString("url")
+                .replaceAll(".*[/#]", "");
+        Instant later = at.plus(Duration.ofMinutes(5));
+        Body ofDriver = Body.of("link", link)
+                .and(
+                        "points",
+                        List.of(Body.of("latitude", 39.9)
+                                .and("longitude", 116.4)
+                                .and(
+                                        "at",
+                                        LocalDateTime.ofInstant(later, SHANGHAI).toString())));
+        assertThat(ApiClient.VISITOR.post("driver-waypoints", ofDriver).text()).contains("waypoint.no-offset");
 
         brand.organisation.as(
                 Role.BRAND_ADMIN, () -> APPLICATION.the(SiteService.class).chooseZone(SHANGHAI.getId()));
 
         brand.admin.record("sales", sale);
         assertThat(brand.admin.post(waypoints, points).rows("refused")).isEmpty();
-        assertThat(brand.admin.get(waypoints).text()).contains(String.valueOf(at.toEpochMilli()));
+        assertThat(ApiClient.VISITOR.post("driver-waypoints", ofDriver).rows("refused"))
+                .isEmpty();
+        assertThat(brand.admin.get(waypoints).text())
+                .contains(String.valueOf(at.toEpochMilli()), String.valueOf(later.toEpochMilli()));
     }
 }

@@ -4,7 +4,8 @@ import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.exchange.epcis.format.EpcisException;
 import jakarta.json.JsonObject;
 import java.time.Instant;
-import java.time.ZoneOffset;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
@@ -19,7 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The times of a scheduled subscription, in UTC (EPCIS 2.0, 8.2.5.3). A field that is left out allows each value, except that the second is then 0. */
+/** The times of a scheduled subscription, in the subscriber's time zone; EPCIS 2.0, 8.2.5.3, leaves the zone to the service. A field that is left out allows each value, except that the second is then 0. */
 final class EpcisSubscriptionSchedule {
     private static final Map<String, ChronoField> FIELDS = Map.of(
             "second",
@@ -78,22 +79,24 @@ final class EpcisSubscriptionSchedule {
         return digits == null ? otherwise : Long.parseLong(digits);
     }
 
-    /** The first of its times after this one, in milliseconds since 1970. */
-    long next(long after) {
-        ZonedDateTime time =
-                Instant.ofEpochMilli(after).atZone(ZoneOffset.UTC).withNano(0).plusSeconds(1);
-        ZonedDateTime end = time.plusYears(YEARS_MAX);
+    /** The first of its times after this one, in milliseconds since 1970. A time that a change of the clocks skips comes later by as much. */
+    long next(long after, ZoneId zone) {
+        ZonedDateTime start = Instant.ofEpochMilli(after).atZone(zone);
+        LocalDateTime time = start.toLocalDateTime().withNano(0).plusSeconds(1);
+        LocalDateTime end = time.plusYears(YEARS_MAX);
         while (time.isBefore(end)) {
             Optional<TemporalUnit> skipped = unitToSkip(time);
             if (skipped.isEmpty()) {
-                return time.toInstant().toEpochMilli();
+                return ZonedDateTime.ofLocal(time, zone, start.getOffset())
+                        .toInstant()
+                        .toEpochMilli();
             }
             time = time.truncatedTo(skipped.get()).plus(1, skipped.get());
         }
         throw wrong("No day fits this schedule.");
     }
 
-    private Optional<TemporalUnit> unitToSkip(ZonedDateTime time) {
+    private Optional<TemporalUnit> unitToSkip(LocalDateTime time) {
         return allowed.entrySet().stream()
                 .filter(one -> !one.getValue().get(time.get(one.getKey())))
                 .map(one -> one.getKey().isDateBased()

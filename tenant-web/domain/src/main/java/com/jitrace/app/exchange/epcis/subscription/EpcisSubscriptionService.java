@@ -13,6 +13,7 @@ import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.grantor.AccessGrantorValidityQueries;
 import com.jitrace.app.organisation.session.RequestOrigin;
+import com.jitrace.app.organisation.site.SiteFinder;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -37,6 +38,7 @@ public class EpcisSubscriptionService {
     private final EpcisEventRepository epcisEventRepository;
     private final EpcisNamedQueryRepository epcisNamedQueryRepository;
     private final EpcisSubscriptionRepository epcisSubscriptionRepository;
+    private final SiteFinder siteFinder;
 
     @Inject
     EpcisSubscriptionService(
@@ -47,7 +49,8 @@ public class EpcisSubscriptionService {
             AccessGrantorValidityQueries accessGrantorValidityQueries,
             EpcisEventRepository epcisEventRepository,
             EpcisNamedQueryRepository epcisNamedQueryRepository,
-            EpcisSubscriptionRepository epcisSubscriptionRepository) {
+            EpcisSubscriptionRepository epcisSubscriptionRepository,
+            SiteFinder siteFinder) {
         this.epcisSubscriptionRepository = epcisSubscriptionRepository;
         this.epcisNamedQueryRepository = epcisNamedQueryRepository;
         this.unitOfWork = unitOfWork;
@@ -56,6 +59,7 @@ public class EpcisSubscriptionService {
         this.endpoints = endpoints;
         this.accessGrantorValidityQueries = accessGrantorValidityQueries;
         this.epcisEventRepository = epcisEventRepository;
+        this.siteFinder = siteFinder;
     }
 
     /** Only this answer has the {@code secret} of the webhook. */
@@ -72,7 +76,8 @@ public class EpcisSubscriptionService {
                     "Give either a schedule or stream: true, and a signatureToken of at most " + TOKEN_CHARACTERS_MAX
                             + " characters.");
         }
-        long due = schedule.map(times -> new EpcisSubscriptionSchedule(times).next(now))
+        long due = schedule.map(
+                        times -> new EpcisSubscriptionSchedule(times).next(now, siteFinder.zoneOf(who.organisation())))
                 .orElse(0L);
         String initial = request.getString("initialRecordTime", "");
         long from = initial.isEmpty() ? Long.MAX_VALUE : EpcisEventQuery.time(initial);

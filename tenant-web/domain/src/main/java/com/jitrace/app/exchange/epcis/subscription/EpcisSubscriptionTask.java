@@ -5,6 +5,7 @@ import com.jitrace.app.exchange.epcis.format.EpcisSyntax;
 import com.jitrace.app.exchange.epcis.query.EpcisEventQuery;
 import com.jitrace.app.exchange.epcis.query.NewEpcisEventFinder;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
+import com.jitrace.app.organisation.site.SiteFinder;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -21,17 +22,20 @@ class EpcisSubscriptionTask implements EpcisTask {
     private final NewEpcisEventFinder newEpcisEventFinder;
     private final SubscriptionEndpoints endpoints;
     private final EpcisSubscriptionRepository epcisSubscriptionRepository;
+    private final SiteFinder siteFinder;
 
     @Inject
     EpcisSubscriptionTask(
             UnitOfWork unitOfWork,
             NewEpcisEventFinder newEpcisEventFinder,
             SubscriptionEndpoints endpoints,
-            EpcisSubscriptionRepository epcisSubscriptionRepository) {
+            EpcisSubscriptionRepository epcisSubscriptionRepository,
+            SiteFinder siteFinder) {
         this.unitOfWork = unitOfWork;
         this.newEpcisEventFinder = newEpcisEventFinder;
         this.endpoints = endpoints;
         this.epcisSubscriptionRepository = epcisSubscriptionRepository;
+        this.siteFinder = siteFinder;
     }
 
     @Override
@@ -81,7 +85,7 @@ class EpcisSubscriptionTask implements EpcisTask {
                         due.cursor() + "-" + found.cursor() + "-" + due.at() + "-" + now,
                         new EpcisDocumentWriter(EpcisSyntax.JSON, false, now).results(due.name(), due.id(), events));
         long next = found.complete() && due.definition().get("schedule") instanceof JsonObject schedule
-                ? new EpcisSubscriptionSchedule(schedule).next(now)
+                ? new EpcisSubscriptionSchedule(schedule).next(now, siteFinder.zone())
                 : due.at();
         epcisSubscriptionRepository.setProgress(
                 due.id(), served ? found.cursor() : due.cursor(), served ? next : now + PAUSE.toMillis());

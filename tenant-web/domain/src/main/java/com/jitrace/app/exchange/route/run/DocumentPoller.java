@@ -5,6 +5,7 @@ import com.jitrace.app.exchange.route.IntegrationRouteJson;
 import com.jitrace.app.exchange.route.IntegrationRouteRepository;
 import com.jitrace.app.exchange.route.intake.ConnectorDocumentIntake;
 import com.jitrace.app.exchange.route.transport.RouteHttpClient;
+import com.jitrace.app.organisation.site.SiteFinder;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.spi.connector.PollConnector;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -17,22 +18,25 @@ class DocumentPoller {
     private final RouteHttpClient routeHttpClient;
     private final ConnectorDocumentIntake connectorDocumentIntake;
     private final IntegrationRouteRepository integrationRouteRepository;
+    private final SiteFinder siteFinder;
 
     @Inject
     DocumentPoller(
             UnitOfWork unitOfWork,
             RouteHttpClient routeHttpClient,
             ConnectorDocumentIntake connectorDocumentIntake,
-            IntegrationRouteRepository integrationRouteRepository) {
+            IntegrationRouteRepository integrationRouteRepository,
+            SiteFinder siteFinder) {
         this.unitOfWork = unitOfWork;
         this.routeHttpClient = routeHttpClient;
         this.connectorDocumentIntake = connectorDocumentIntake;
         this.integrationRouteRepository = integrationRouteRepository;
+        this.siteFinder = siteFinder;
     }
 
     /** Returns whether there are more pages. */
     boolean poll(IntegrationRoute route) {
-        RoutePollCursor progress = RoutePollCursor.of(route);
+        RoutePollCursor progress = RoutePollCursor.of(route, unitOfWork.readOnly(siteFinder::zone));
         long askedAt = unitOfWork.now();
         PollConnector.PollPage page = routeHttpClient.converse(route, PollConnector.class, progress::nextPage);
         page.documents().forEach(document -> connectorDocumentIntake.take(route, document, ""));

@@ -7,7 +7,7 @@ import com.jitrace.spi.connector.PollConnector;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
+import java.time.ZoneId;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -31,22 +31,14 @@ public record RoutePollCursor(
     /** A record's time is set before its transaction commits, so it can appear after a newer one. */
     private static final Duration OVERLAP = Duration.ofMinutes(10);
 
-    static RoutePollCursor of(IntegrationRoute route) {
+    static RoutePollCursor of(IntegrationRoute route, ZoneId zone) {
         String day = route.setting("since");
         return Optional.of(route.state().progress())
                 .filter(json -> !json.isEmpty())
                 .map(json -> IntegrationRouteJson.read(json, RoutePollCursor.class))
                 .filter(stored -> stored.firstDay.equals(day))
                 .orElseGet(() -> new RoutePollCursor(
-                        day,
-                        LocalDate.parse(day)
-                                .atStartOfDay(ZoneOffset.UTC)
-                                .toInstant()
-                                .toEpochMilli(),
-                        0,
-                        0,
-                        0,
-                        null));
+                        day, LocalDate.parse(day).atStartOfDay(zone).toInstant().toEpochMilli(), 0, 0, 0, null));
     }
 
     RoutePollCursor after(PollConnector.PollPage page, long askedAt) {

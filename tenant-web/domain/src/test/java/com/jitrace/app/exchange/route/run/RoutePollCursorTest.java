@@ -2,10 +2,15 @@ package com.jitrace.app.exchange.route.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.exchange.route.IntegrationRoute;
+import com.jitrace.app.exchange.route.RouteTransportKind;
+import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.spi.connector.PollConnector;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RoutePollCursorTest {
@@ -27,6 +32,24 @@ class RoutePollCursorTest {
         assertThat(halfway.since()).isZero();
         assertThat(halfway.after(page(900, false), 901 * MINUTE))
                 .isEqualTo(new RoutePollCursor("1970-01-01", 90 * MINUTE, 0, 0, 0, null));
+    }
+
+    @Test
+    void theFirstDayBeginsInTheOrganisationsZone() {
+        IntegrationRoute route = new IntegrationRoute(
+                "id",
+                "ERP",
+                "tryton",
+                RouteTransportKind.HTTP,
+                Map.of("since", "2027-01-08"),
+                "",
+                new AccessGrantor("", 0, ""),
+                5,
+                new IntegrationRoute.RunState(false, "", 0, 0, 0, 0, List.of()));
+
+        assertThat(Instant.ofEpochMilli(
+                        RoutePollCursor.of(route, ZoneId.of("Asia/Shanghai")).since()))
+                .isEqualTo("2027-01-07T16:00:00Z");
     }
 
     @Test

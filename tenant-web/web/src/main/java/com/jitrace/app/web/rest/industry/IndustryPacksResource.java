@@ -75,7 +75,7 @@ public class IndustryPacksResource {
     public record PackReportRequest(
             @Schema(description = "pack.report") String report,
 
-            @Schema(description = "The first day of UTC, like 2026-12-01")
+            @Schema(description = "The first day in your time zone, like 2026-12-01")
             String from,
 
             @Schema(description = "The last day") String to) {}

@@ -47,7 +47,7 @@ public class DriverWaypointsResource {
         return driverLinkService
                 .add(
                         request.link(),
-                        PositionRequest.read(request.points(), request.datum(), Optional.empty(), clock.millis()))
+                        zone -> PositionRequest.read(request.points(), request.datum(), zone, clock.millis()))
                 .map(added -> WaypointsAddedResponse.of(added, language))
                 .orElseGet(() -> RestResponses.refused(
                         "LINK_ENDED",

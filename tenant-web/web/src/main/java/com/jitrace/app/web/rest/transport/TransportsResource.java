@@ -297,8 +297,8 @@ public class TransportsResource {
             Good points are stored even if others are refused.
 
             Positions are WGS 84. For a Chinese tracker, add `"datum": "GCJ02"` to the request or to a point; it is \
-            converted on arrival. The time may also be called `timestamp`; without an offset it is UTC. One point of \
-            a request may lack it, and then counts as taken now.
+            converted on arrival. The time may also be called `timestamp`; without an offset it is in your time \
+            zone. One point of a request may lack it, and then counts as taken now.
 
             A bad point is refused, and the others of its request are stored:
 

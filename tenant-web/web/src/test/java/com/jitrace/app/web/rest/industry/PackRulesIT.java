@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.extension.IndustryPackRunner;
 import com.jitrace.app.goods.context.ProductLabelTextReader;
 import com.jitrace.app.insight.industry.PackFindingCollectionTask;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
@@ -17,6 +19,9 @@ import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestPartner;
 import com.jitrace.spi.ItemContext;
 import jakarta.json.JsonObject;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -185,16 +190,33 @@ class PackRulesIT {
                 .containsExactly("It came at -4.5\u00a0°C.");
         assertThat(findings()).containsExactly("bike.frost 10");
 
-        assertThat(report("2099-01-01")).singleElement().asString().matches(bikes.ref() + "/0-9,\\w.*,-4.5");
-        assertThat(report("2001-01-01")).isEmpty();
+        assertThat(report("2000-01-01", "2099-01-01"))
+                .singleElement()
+                .asString()
+                .matches(bikes.ref() + "/0-9,\\w.*,-4.5,.*");
+        assertThat(report("2000-01-01", "2001-01-01")).isEmpty();
     }
 
-    private List<String> report(String lastDay) {
+    @Test
+    void aReportHasTheDaysOfTheBrandsTimeZone() {
+        release();
+        BRAND.partner().expects(bikes.all());
+        Instant received = APPLICATION.clock().instant();
+        SHOP.record("receipts", bikes.all().in("DE-HH"));
+
+        // at any time, one of them has another day than UTC
+        for (String zone : List.of("Pacific/Kiritimati", "Pacific/Pago_Pago", "UTC")) {
+            BRAND.organisation.as(
+                    Role.BRAND_ADMIN, () -> APPLICATION.the(SiteService.class).chooseZone(zone));
+            String day = LocalDate.ofInstant(received, ZoneId.of(zone)).toString();
+            assertThat(report(day, day)).as(zone).singleElement().asString().endsWith(day);
+        }
+    }
+
+    private List<String> report(String firstDay, String lastDay) {
         String job = ADMIN.post(
                         "packs/reports",
-                        Body.of("report", "bike.receipts")
-                                .and("from", "2000-01-01")
-                                .and("to", lastDay))
+                        Body.of("report", "bike.receipts").and("from", firstDay).and("to", lastDay))
                 .expect(202)
                 .object()
                 .getString("id");
