@@ -1,12 +1,12 @@
 package com.jitrace.acceptance.browser;
 
-import java.util.List;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.jitrace.acceptance.DemoPartsWalk;
 import com.jitrace.acceptance.SharedSite;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import java.util.List;
 
 /** A newcomer opens /demo and follows its three stories as they are written. */
 record DemoTourWalk(SharedSite site) {

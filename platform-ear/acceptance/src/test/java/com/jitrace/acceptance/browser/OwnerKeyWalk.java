@@ -64,7 +64,8 @@ record OwnerKeyWalk(FreshBrand site, ItemsForOwners items) {
 
     void passkeyFirst() {
         SealedLabel label = items.next();
-        try (Phone phone = new Phone(site, site.browser(), "en", "if (navigator.storage) navigator.storage.persist = async () => false;")) {
+        try (Phone phone = new Phone(
+                site, site.browser(), "en", "if (navigator.storage) navigator.storage.persist = async () => false;")) {
             phone.open("/m/#claim/" + label.code())
                     .enterPurchase(label.hidden())
                     .sees("keep.first")

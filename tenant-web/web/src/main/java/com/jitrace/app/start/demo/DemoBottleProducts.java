@@ -61,9 +61,7 @@ class DemoBottleProducts {
                         media(DemoLeafletCreator.serving(), DemoLeafletCreator.TITLE, "en"),
                         media(DemoResources.bytes("wine.mp4"), wine.name(), "fr")));
         ProductTexts chinese = new ProductTexts(
-                "磨坊珍藏起泡酒",
-                "天然型起泡酒，瓶中二次发酵，带酒泥陈酿三十个月。",
-                List.of("瓶肩有风车浮雕。", "酒帽为深红色，下沿带一圈金边。", "酒标上的风车有四片风叶，没有门。"));
+                "磨坊珍藏起泡酒", "天然型起泡酒，瓶中二次发酵，带酒泥陈酿三十个月。", List.of("瓶肩有风车浮雕。", "酒帽为深红色，下沿带一圈金边。", "酒标上的风车有四片风叶，没有门。"));
         publish(brand, form, Map.of("zh-CN", chinese), "#3a2a57", done);
     }
 

@@ -115,7 +115,10 @@ public final class JourneyMap {
 
     /** The marker's name, or "" if the consumer's marker has the same. */
     public String label(Marker marker) {
-        return marker.kind() != Kind.YOU && consumer().anyMatch(you -> you.name().equals(marker.name())) ? "" : marker.name();
+        return marker.kind() != Kind.YOU
+                        && consumer().anyMatch(you -> you.name().equals(marker.name()))
+                ? ""
+                : marker.name();
     }
 
     /** Markers are often close, so the name of the northern one is above it, and that of the southern one below. */

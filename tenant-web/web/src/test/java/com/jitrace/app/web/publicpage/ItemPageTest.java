@@ -51,8 +51,8 @@ class ItemPageTest {
                 "产品召回：请停止使用。批号L-19：The cork leaks。Bring the bottle back。");
         assertSays(
                 VerdictState.REPEATED,
-                "This code may be a copy. Do not buy it before Helan Estate has answered you.",
-                "此码可能已被复制。请先咨询Helan Estate，暂勿购买。");
+                "This code may be a copy. Do not buy it yet. Report it, and Helan Estate can check.",
+                "此码可能已被复制。暂勿购买，可举报并请Helan Estate核实。");
         assertSays(
                 VerdictState.RETIRED,
                 "Helan Estate no longer uses this service. We can no longer check it, which says nothing against the item.",
@@ -68,8 +68,8 @@ class ItemPageTest {
                 "查无此码。请核对字符；如与标签一致，请勿购买。");
         assertSays(
                 VerdictState.MISTYPED,
-                "This code looks mistyped. Compare it with the label, character by character.",
-                "防伪码可能输入有误。请逐个字符与标签核对。");
+                "This code looks mistyped. Compare it with the label. If they match, do not buy.",
+                "防伪码可能输入有误。请逐个字符与标签核对；如完全一致，请勿购买。");
         assertSays(
                 VerdictState.UNAVAILABLE,
                 "We cannot check right now. Try again in a minute, before you buy.",
