@@ -35,6 +35,10 @@
       @endfor
       @if(warnings.isEmpty())
         <p class="advice"><a href="${owning.link("item")}">${owning.certificate()}</a></p>
+        @for(var offer : page.productSection().ownersOffer())
+          <a class="button" href="${page.sealSection().address()}"
+              data-testid="my-voucher">${text.say(offer.collected() ? "voucher.again" : "voucher.get")}</a>
+        @endfor
         <p class="note">${text.say("owning.others")}</p>
       @endif
     </section>

@@ -38,8 +38,8 @@ function askTheBrand(screen, view, inner, headline, reason) {
   screen.show(answer('amber', say(headline), text('refused.' + reason)), disputeForm(screen, view, inner), reportLink(view));
 }
 
-/** The hidden codes that came with the address, by their items' codes. They leave the address bar at once. */
-const scanned = new Map();
+/** Keeps the hidden code with this entry of the history, so that it outlasts a reload and is not in the address bar. */
+const keepHidden = (code, hidden) => history.replaceState({ hidden }, '', '#claim/' + code);
 
 /** Lets the item's page give its voucher without asking for the hidden code again. If this fails, the page asks. */
 const rememberForVoucher = (code, inner) =>
@@ -82,10 +82,8 @@ export async function confirmPurchase(screen, view, inner, above) {
 }
 
 export async function claim(screen, code, receipt, hidden) {
-  if (hidden) {
-    scanned.set(code, hidden);
-    history.replaceState(null, '', '#claim/' + code);
-  }
+  if (hidden) keepHidden(code, hidden);
+  const known = history.state?.hidden;
   const view = await look(code);
   const one = await kept(code);
   if (isMine(one)) return yours(screen, view);
@@ -105,20 +103,23 @@ export async function claim(screen, code, receipt, hidden) {
     const inner = hiddenOrRefuse(typed);
     await about(code, 'claims/checks', { inner });
     if (owned) return askTheBrand(screen, view, inner, 'claim.second', 'ALREADY_OWNED');
-    if (!above) await rememberForVoucher(code, inner);
+    if (!above) {
+      keepHidden(code, inner);
+      await rememberForVoucher(code, inner);
+    }
     return confirmPurchase(screen, view, inner, above);
   }
 
   // the browser that has opened the item comes with its hidden code, and the item's page has warned any other
-  const doubted = scanned.has(code) ? ['MISMATCH', 'REPEATED'] : ['OPENED', 'MISMATCH', 'REPEATED'];
+  const doubted = known ? ['MISMATCH', 'REPEATED'] : ['OPENED', 'MISMATCH', 'REPEATED'];
   const doubt = doubted.includes(view.state) && answer('amber', view.headline, h('p', view.advice));
   let wrongCap;
-  if (scanned.has(code)) {
+  if (known) {
     try {
-      return await go(scanned.get(code), [warnings(view), doubt, await earlierKeyOffer(screen)]);
+      return await go(known, [warnings(view), doubt, await earlierKeyOffer(screen)]);
     } catch (refusal) {
       if (!['HIDDEN_CODE', 'MISTYPED'].includes(refusal.code)) throw refusal;
-      scanned.delete(code);
+      keepHidden(code, undefined);
       wrongCap = answer('red', explain(refusal), reportLink(view));
     }
   }

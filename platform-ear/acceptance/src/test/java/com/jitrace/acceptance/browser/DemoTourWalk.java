@@ -50,13 +50,21 @@ record DemoTourWalk(SharedSite site) {
             phone.open(link(story, "baijiu.own")).tap("use-hidden").read("opened-place");
             phone.tap("use-hidden");
             assertThat(scanned.getByTestId("voucher")).containsText("DEMO-");
-            phone.tap("claim").sees("claim.public").tap("next").sees("yours");
+            String voucher = phone.read("voucher");
+            phone.tap("claim").sees("claim.public").page().reload();
+            phone.sees("claim.public").tap("next").sees("yours").page().goBack();
+            assertThat(phone.tap("use-hidden").page().getByTestId("voucher")).containsText(voucher.replaceFirst("(?s).*DEMO-", "DEMO-"));
+            assertThat(phone.open(link(story, "bottle.scan")).page().getByTestId("my-voucher"))
+                    .isVisible();
             phone.open(link(story, "bottle.hand-on")).sees("state.fine");
         }
     }
 
     private void aPart(Desk newcomer) {
         Page page = newcomer.page();
+        signIn(newcomer, "part.supplier");
+        assertThat(page.getByTestId("part-record")).containsText("49");
+
         String cork = signIn(newcomer, "part.gate");
         newcomer.fill("scan", cork).page().keyboard().press("Enter");
         assertThat(page.getByTestId("answer")).containsText("Natural cork 49");

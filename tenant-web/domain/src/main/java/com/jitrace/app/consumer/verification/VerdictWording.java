@@ -255,7 +255,16 @@ public final class VerdictWording {
         return Optional.of(
                 first.equals(standing.firstMonth())
                         ? text.say("checks.since-month", standing.checks(), text.month(YearMonth.parse(first)))
-                        : text.say("checks.since-day", standing.checks(), day(LocalDate.parse(first))));
+                        : text.say("checks.since-day", standing.checks(), day(localDayOf(LocalDate.parse(first)))));
+    }
+
+    /** Checks are counted by UTC days. East of Greenwich, one on the morning of the release would seem to come a day before it. */
+    private LocalDate localDayOf(LocalDate checked) {
+        return verdict.journey().stream()
+                .findFirst()
+                .map(Verdict.Step::day)
+                .filter(checked.plusDays(1)::equals)
+                .orElse(checked);
     }
 
     private Object[] values() {

@@ -53,7 +53,7 @@ final class DemoStories {
             return story(
                     "part",
                     List.of(
-                            signIn("part.supplier", "supplier", "partrecords.xhtml"),
+                            signIn("part.supplier", "supplier", "trace.xhtml?way=back&of=" + cork),
                             signIn("part.gate", "brand-clerk", "receive.xhtml", cork),
                             signIn("part.assemble", WINERY, "assemble.xhtml", magnum.serial(), bottle, cork),
                             signIn("part.back", WINERY, "trace.xhtml?way=back&of=" + magnum.serial())));
