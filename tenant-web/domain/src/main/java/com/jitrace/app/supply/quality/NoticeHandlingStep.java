@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.quality;
 
+import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.organisation.account.SignedInUser;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;
@@ -45,6 +46,17 @@ public class NoticeHandlingStep {
     }
 
     /** The step: HELD, RECALL_ASKED or CLOSED. */
+    /** The lifting of the notice's last hold, which has the state OPEN. */
+    NoticeHandlingStep(Id id, PartHold lifted) {
+        this.id = id;
+        this.state = QualityNotice.State.OPEN;
+        this.byAccount = "";
+        this.byName = lifted.liftedByName();
+        this.doneAt = lifted.liftedAt();
+        this.words = lifted.liftedWords();
+        this.outcome = "";
+    }
+
     public QualityNotice.State state() {
         return state;
     }

@@ -8,7 +8,7 @@ import jakarta.persistence.Table;
 
 /**
  * A quality notice about faulty goods. A supplier's own copy has the state GIVEN. At the manufacturer that received or wrote it, it goes from OPEN
- * through HELD and RECALL_ASKED to CLOSED; a step may be left out, but none can be undone.
+ * through HELD and RECALL_ASKED to CLOSED; a step may be left out, and only the hold can be undone.
  */
 @Entity
 @Table(name = "quality_notice")
@@ -191,6 +191,13 @@ public class QualityNotice {
         heldAt = now;
         if (state == State.OPEN) {
             state = State.HELD;
+        }
+    }
+
+    void holdLifted() {
+        heldAt = 0;
+        if (state == State.HELD) {
+            state = State.OPEN;
         }
     }
 

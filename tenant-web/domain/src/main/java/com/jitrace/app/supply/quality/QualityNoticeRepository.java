@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.quality;
 
+import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
@@ -105,6 +106,32 @@ class QualityNoticeRepository {
                 deed.words(),
                 deed.outcome()));
         session.flush();
+    }
+
+    /** The notices that count as held and have placed this hold, locked for a change. */
+    List<QualityNotice> holding(String hold) {
+        return Sql.of(
+                        "SELECT DISTINCT n.id FROM quality_notice n JOIN quality_notice_step s ON s.notice_id = n.id"
+                                + " WHERE n.held_at > 0 AND s.state = 'HELD' AND s.outcome LIKE ? ORDER BY n.id",
+                        Sql.containing(hold))
+                .texts(session)
+                .stream()
+                .flatMap(id -> handled(id).stream())
+                .toList();
+    }
+
+    /** All that the notice has placed, lifted or not. */
+    List<PartHold> holds(QualityNotice notice) {
+        return steps(notice).stream()
+                .filter(step -> step.state() == QualityNotice.State.HELD)
+                .flatMap(step -> step.outcome().stream())
+                .map(id -> session.find(PartHold.class, id))
+                .toList();
+    }
+
+    void stepOfLifting(QualityNotice notice, PartHold lifted) {
+        session.persist(new NoticeHandlingStep(
+                new NoticeHandlingStep.Id(notice.id(), steps(notice).size() + 1), lifted));
     }
 
     /** A step to be added to a notice. */

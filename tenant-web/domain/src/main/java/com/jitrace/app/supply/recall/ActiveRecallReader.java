@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.recall;
 
+import java.util.HashMap;
 import com.jitrace.app.sync.document.ChainReferencedDocumentRepository;
 import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -56,17 +57,19 @@ class ActiveRecallReader {
         RecallScope scope = RecalledGoodsNames.scope(flags);
         Map<String, RecallProgress.Reply> answers = recallAnswerRepository.replies(recall.flags()).stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (older, newer) -> newer));
+        RecallAffectedItemFinder finder = new RecallAffectedItemFinder(recallQueries, unitRepository, readModelQueries);
+        Map<String, RecallProgress.Reply> withArrivals = new HashMap<>(answers);
+        withArrivals.replaceAll((party, reply) -> reply.withArrived(finder.arrivedAfter(scope, party, reply.at())));
         return new RecallProgress(
                 recall.id(),
                 recalledGoodsNames.subject(scope),
                 chainReferencedDocumentRepository.document(first.doc()).map(RecallNotice::of),
-                impact(scope),
-                answers,
+                impact(finder, scope),
+                withArrivals,
                 recall.liftedItems());
     }
 
-    private RecallImpact impact(RecallScope scope) {
-        RecallAffectedItemFinder finder = new RecallAffectedItemFinder(recallQueries, unitRepository, readModelQueries);
+    private RecallImpact impact(RecallAffectedItemFinder finder, RecallScope scope) {
         RecallImpact impact = finder.of(scope).orElse(RecallImpact.NOTHING);
         List<RecalledSaleOffChainFinder.Open> sales = recalledSaleOffChainFinder.of("");
         Map<String, BitSet> covered = sales.isEmpty() ? Map.of() : finder.indices(scope);

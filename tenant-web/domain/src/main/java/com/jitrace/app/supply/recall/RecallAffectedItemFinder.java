@@ -65,6 +65,26 @@ final class RecallAffectedItemFinder {
                 .collect(Collectors.toSet());
     }
 
+    /** How many of the covered items this party has now, and got after this time. */
+    long arrivedAfter(RecallScope scope, String party, long time) {
+        long count = 0;
+        for (Map.Entry<String, BitSet> batch : indices(scope).entrySet()) {
+            BitSet arrived = new BitSet();
+            readModelQueries
+                    .arrivedAfter(batch.getKey(), party, time)
+                    .forEach(span -> arrived.set(span.first(), span.last() + 1));
+            arrived.and(batch.getValue());
+            if (!arrived.isEmpty()) {
+                count += readModelQueries.runs(batch.getKey(), arrived.nextSetBit(0), arrived.length() - 1).stream()
+                        .filter(run -> run.state().status().equals(ItemState.RELEASED)
+                                && run.state().custodian().equals(party))
+                        .mapToLong(run -> arrived.get(run.first(), run.last() + 1).cardinality())
+                        .sum();
+            }
+        }
+        return count;
+    }
+
     /** The indices of the covered items, by batch. */
     Map<String, BitSet> indices(RecallScope scope) {
         Map<String, BitSet> all = new HashMap<>();

@@ -44,6 +44,6 @@ class RecallAnswerRepository {
                                 new RecallProgress.Reply(
                                         RecallProgress.Answer.valueOf(row.getString("answer")),
                                         row.getLong("items"),
-                                        row.getLong("answered_at"))));
+                                        row.getLong("answered_at"), 0)));
     }
 }

@@ -102,9 +102,10 @@ public class RecallAnswerService {
         for (RecallProgress one : databases.inTransaction(party.tenant(), () -> activeRecallReader.read(wanted))) {
             Optional<RecallProgress.Reply> reply =
                     Optional.ofNullable(one.answers().get(party.id()));
-            long items = Math.max(
-                    one.effect().answeredFor(brandParties).getOrDefault(party.id(), 0L),
-                    reply.map(RecallProgress.Reply::items).orElse(0L));
+            long items = one.effect()
+                    .answeredFor(brandParties)
+                    .getOrDefault(
+                            party.id(), reply.map(RecallProgress.Reply::items).orElse(0L));
             if (items > 0) {
                 String subject = user.required().has(Role.DISTRIBUTOR) ? one.subject() : "";
                 all.add(new HolderQuestion(party.id(), one.id(), brand, subject, one.notice(), items, reply));

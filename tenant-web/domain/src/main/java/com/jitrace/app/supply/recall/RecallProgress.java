@@ -23,11 +23,20 @@ public record RecallProgress(
         BACK
     }
 
-    /** An answer, with the most items that the holder had when it answered. */
-    public record Reply(Answer answer, long items, long at) {
-        /** How many of the items that the holder has now came after this answer, at least. */
+    /**
+     * A holder's answer.
+     *
+     * @param items that it had when it answered
+     * @param arrivedSince how many of its present items it has received or taken back since
+     */
+    public record Reply(Answer answer, long items, long at, long arrivedSince) {
+        /** How many of the items that the holder has now came after this answer. The brand may have recorded that for it. */
         public long unanswered(long itemsNow) {
-            return Math.max(0, itemsNow - items);
+            return Math.clamp(Math.max(arrivedSince, itemsNow - items), 0, itemsNow);
+        }
+
+        Reply withArrived(long count) {
+            return new Reply(answer, items, at, count);
         }
     }
 }

@@ -288,6 +288,18 @@ public class ReadModelQueries {
                 .list();
     }
 
+    /** The items that this party has received or taken back from a buyer after this block time; the spans may overlap. */
+    public List<ItemStateRun.Span> arrivedAfter(String ref, String party, long blockTime) {
+        return session.createQuery(
+                        "select distinct e.firstIndex, e.lastIndex from ItemJourneyStep e where e.ref = :ref and e.act in"
+                                + " ('receive', 'return') and e.author = :party and e.blockTime > :time",
+                        ItemStateRun.Span.class)
+                .setParameter("ref", ref)
+                .setParameter("party", party)
+                .setParameter("time", blockTime)
+                .list();
+    }
+
     /** The items that one of these parties commissioned or shipped; the spans may overlap. */
     public List<ItemStateRun.Span> handled(String ref, ItemStateRun.Span items, Set<String> parties) {
         return session.createQuery(

@@ -1,5 +1,10 @@
 package com.jitrace.app.supply.recall;
 
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
+import com.jitrace.app.goods.movement.command.ReceiveGoodsCommand;
+import java.util.Optional;
+import com.jitrace.app.goods.movement.MovementService;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.movement.GoodsReclaimService;
@@ -69,7 +74,31 @@ class RecallAnswerServiceTest {
                         new RecallProgress.Reply(
                                 RecallProgress.Answer.HELD,
                                 4,
-                                APPLICATION.clock().millis())));
+                                APPLICATION.clock().millis(), 0)));
+    }
+
+    @Test
+    void itemsThatArriveAfterAnAnswerNeedAnotherAlthoughMoreHaveLeft() {
+        wine.ship(wine.items(0, 7));
+        wine.receive(wine.items(0, 5));
+        RecallService.Published recall = recalled(new RecallScope.OfBatch(wine.ref()));
+        String party = wine.shop().party(wine.brand());
+        APPLICATION.clock().move(Duration.ofSeconds(10));
+        wine.asShop(() -> recallAnswerService.answer(party, recall.id(), RecallProgress.Answer.BACK));
+        APPLICATION.clock().move(Duration.ofSeconds(10));
+        TestChannel.certified(wine.asShop(() -> APPLICATION
+                .the(MovementService.class)
+                .record(new ShipGoodsCommand(wine.items(0, 5), wine.brand().party(wine.brand()), Optional.empty()))));
+        TestChannel.certified(wine.asBrand(() -> APPLICATION
+                .the(MovementService.class)
+                .record(new ReceiveGoodsCommand(wine.items(0, 5), Optional.of(TestChannel.LYON)))));
+
+        wine.receive(wine.items(6, 7));
+
+        assertThat(wine.asShop(recallAnswerService::questions))
+                .filteredOn(question -> question.recall() == recall.id())
+                .map(question -> question.items() + " " + question.reply().orElseThrow().unanswered(question.items()))
+                .containsExactly("2 2");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.quality;
 
+import java.util.stream.Stream;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.hold.StandardHoldReasons;
@@ -123,7 +124,16 @@ public class QualityNoticePage {
     }
 
     public List<FaultImpactWording.Line> lines() {
-        return isGiven() ? List.of() : faultImpactWording.of(qualityNoticeViewService.reach(view().orElseThrow()));
+        if (isGiven()) {
+            return List.of();
+        }
+        long named = view().orElseThrow().goods().items().stream()
+                .mapToLong(TraceOrigin.Stretch::count)
+                .sum();
+        return Stream.concat(
+                        Stream.of(new FaultImpactWording.Line(consolePageContext.say("trace.reach.named"), named)),
+                        faultImpactWording.of(qualityNoticeViewService.reach(view().orElseThrow())).stream())
+                .toList();
     }
 
     public List<Step> steps() {

@@ -118,6 +118,7 @@ class SharedLotNumbersIT {
                         .object()
                         .getString("id");
         assertThat(BRAND.admin.read(notice).getString("of")).isEqualTo(own + " · Charger");
+        aLiftedHoldLetsTheNoticeHoldAgain(notice);
         BRAND.user.record("releases", chargers.items(1, 1).and("lot", own));
         BRAND.admin
                 .post(notice + "/recalls", Body.of("reason", "Cracks").and("remedy", "Return it"))
@@ -130,6 +131,23 @@ class SharedLotNumbersIT {
                 .containsExactly("RECALLED", "RECALLED", "OPEN");
         assertThat(chargers.verdict(0).getJsonObject("recall").getString("scope"))
                 .isEqualTo("lot");
+    }
+
+    private static void aLiftedHoldLetsTheNoticeHoldAgain(String notice) {
+        for (int round = 0; round < 2; round++) {
+            String hold = BRAND.user
+                    .post(notice + "/holds", Body.EMPTY)
+                    .expect(200)
+                    .object()
+                    .getJsonArray("holds")
+                    .getString(0);
+            BRAND.admin.post("holds/" + hold + "/lifts", Body.EMPTY).expect(204);
+            TestApplication.running().settleAndPublish();
+        }
+        assertThat(BRAND.admin.read(notice).getString("state")).isEqualTo("OPEN");
+        assertThat(BRAND.admin.get(notice).rows("steps"))
+                .map(step -> step.getString("state"))
+                .containsExactly("HELD", "OPEN", "HELD", "OPEN");
     }
 
     private static Body hold(String lot) {
