@@ -68,7 +68,7 @@ public record AccessFile(Path file, Instant moment, Optional<Instant> stopsKnown
                 | NoSuchElementException
                 | IndexOutOfBoundsException e) {
             throw new StartFailedException(
-                    file + " is damaged or from a newer version: move it away and restore again", e);
+                    file + " is damaged or from a newer version", e);
         }
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.launcher.backup;
 
+import com.jitrace.launcher.trouble.StartFailedException;
 import com.jitrace.launcher.placement.DatabaseServerList;
 import com.jitrace.launcher.settings.BackupSchedule;
 import com.jitrace.launcher.settings.LauncherSettings;
@@ -56,11 +57,24 @@ record AccessFileRestorer(LauncherSettings settings, RestoreOptions options, Con
             for (Path file :
                     List.of(folder.resolve(name + AccessFile.ENCRYPTED), folder.resolve(name + AccessFile.PLAIN))) {
                 if (Files.exists(file)) {
-                    files.add(AccessFile.read(file, BackupDecryptor.of(options.keyFiles())));
+                    files.add(read(file));
                 }
             }
         }
         return files.stream().max(Comparator.comparing(AccessFile::moment));
+    }
+
+    private AccessFile read(Path file) throws IOException {
+        BackupDecryptor decryptor = BackupDecryptor.of(options.keyFiles());
+        try {
+            return AccessFile.read(file, decryptor);
+        } catch (StartFailedException unreadable) {
+            throw new StartFailedException(
+                    unreadable.getMessage()
+                            + ". If this access file cannot be opened, move it away and restore again. Administrators then"
+                            + " need new passwords, and brands must enter the holds and recalls since the backup again",
+                    unreadable);
+        }
     }
 
     /** The old data folder knows when it wrote its last file. Otherwise only the backup folder itself is trusted, and no copy of it. */

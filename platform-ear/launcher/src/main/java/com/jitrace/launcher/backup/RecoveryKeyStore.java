@@ -1,5 +1,6 @@
 package com.jitrace.launcher.backup;
 
+import java.util.Optional;
 import com.jitrace.launcher.home.SecretFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -60,6 +61,16 @@ record RecoveryKeyStore(Path home) {
         storePublicHalf(key);
         Files.deleteIfExists(privateFile());
         SecretFiles.replacePrivate(confirmation(), new byte[0]);
+    }
+
+    /** Saves the only copy of an unconfirmed key before another takes its place; returns its file. */
+    Optional<Path> putAsideUnconfirmed(RecoveryKey successor) throws IOException {
+        if (Files.notExists(privateFile()) || current().id().equals(successor.publicHalf().id())) {
+            return Optional.empty();
+        }
+        Path aside = privateFile().resolveSibling("recovery-key-" + current().id() + ".asc");
+        SecretFiles.replacePrivate(aside, Files.readAllBytes(privateFile()));
+        return Optional.of(aside);
     }
 
     private void storePublicHalf(RecoveryKey key) throws IOException {

@@ -127,15 +127,20 @@ public final class ScheduledBackups implements AutoCloseable {
             renewAccessFile();
         }
 
-        /** Nothing can bring back the codes of a brand that is in no backup. */
+        /**
+         * Nothing can bring back the codes of a brand that is in no backup. And a backup from before its first account would let its
+         * application's link open another.
+         */
         @Override
         public String basis() throws IOException, SQLException {
             try (Connection control = database.connect()) {
                 return keys.current().id() + " "
                         + JdbcStatements.texts(
                                 control,
-                                "SELECT COUNT(*) FROM " + InstalledDatabaseState.CONTROL
-                                        + ".organisation WHERE kind = 'BRAND'");
+                                """
+                                SELECT CONCAT(COUNT(DISTINCT o.id), ' ', COUNT(DISTINCT a.organisation_id))
+                                FROM %1$s.organisation o LEFT JOIN %1$s.account a ON a.organisation_id = o.id
+                                WHERE o.kind = 'BRAND'""".formatted(InstalledDatabaseState.CONTROL));
             }
         }
 

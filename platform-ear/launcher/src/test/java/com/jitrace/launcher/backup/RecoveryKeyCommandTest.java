@@ -50,6 +50,16 @@ class RecoveryKeyCommandTest {
         assertThat(store.isConfirmed()).isFalse();
     }
 
+    @Test
+    void anotherKeyDoesNotDestroyOneThatWasNeverConfirmed() throws IOException {
+        String first = new RecoveryKeyStore(home).current().id();
+        Path aside = home.resolve("keys/recovery-key-" + first + ".asc");
+
+        assertThat(run("use", RecoveryKey.generate().text())).contains(aside.toString());
+
+        assertThat(RecoveryKey.read(aside).publicHalf().id()).isEqualTo(first);
+    }
+
     private String run(String command, String input) throws IOException {
         List<String> said = new ArrayList<>();
         new RecoveryKeyCommand(

@@ -88,6 +88,15 @@ public class ApprovalService {
         return request;
     }
 
+    /** The same, unless an equal request waits. A second one could be approved long after the first one's effect was ended. */
+    public ApprovalRequest askOnce(ApprovalRequestContent question) {
+        return approvalRequestRepository.waiting(ROWS_MAX).stream()
+                .filter(request -> request.kind().equals(question.kind())
+                        && request.content().equals(question.content()))
+                .findFirst()
+                .orElseGet(() -> ask(question));
+    }
+
     /** Approves (and executes) or declines a request of the signed-in user's organisation. */
     public Decision decide(String id, boolean approve) {
         SignedInUser who = unitOfWork.user();

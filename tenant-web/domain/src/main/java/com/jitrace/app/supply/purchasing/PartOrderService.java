@@ -121,11 +121,11 @@ public class PartOrderService {
     /** The manufacturer's orders, late ones first. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<PartOrder> placed() {
-        return listPlaced(0);
+        return list(0);
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public List<PartOrder> listPlaced(int offset) {
+    public List<PartOrder> list(int offset) {
         return work.inTransaction(() -> partOrderRepository.placed(today(), offset));
     }
 

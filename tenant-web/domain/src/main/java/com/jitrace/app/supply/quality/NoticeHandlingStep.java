@@ -45,8 +45,7 @@ public class NoticeHandlingStep {
         this.outcome = String.join(" ", outcome);
     }
 
-    /** The step: HELD, RECALL_ASKED or CLOSED. */
-    /** The lifting of the notice's last hold, which has the state OPEN. */
+    /** The lifting of the notice's last hold. */
     NoticeHandlingStep(Id id, PartHold lifted) {
         this.id = id;
         this.state = QualityNotice.State.OPEN;
@@ -57,6 +56,7 @@ public class NoticeHandlingStep {
         this.outcome = "";
     }
 
+    /** The step: HELD, RECALL_ASKED or CLOSED, or OPEN for a lifted hold. */
     public QualityNotice.State state() {
         return state;
     }

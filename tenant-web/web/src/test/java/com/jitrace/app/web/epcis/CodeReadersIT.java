@@ -108,6 +108,9 @@ class CodeReadersIT {
         String access = "people/keys/" + erp.id() + "/code-access";
         String approval = ADMIN.post(access, Body.EMPTY).expect(202).object().getString("approval");
         TestBrand.decide(ADMIN, approval).expect(403);
+        assertThat(ADMIN.post(access, Body.EMPTY).expect(202).object().getString("approval"))
+                .as("no second request waits")
+                .isEqualTo(approval);
         assertThat(eventsOfTea(erp.client())).doesNotContain(tea.codes());
 
         BRAND.approve(approval);

@@ -50,7 +50,7 @@ public class KeyCodeAccessService implements ApprovalHandler {
     public Optional<String> ask(String keyId) {
         return find(unitOfWork.user().organisation(), keyId)
                 .map(key -> unitOfWork.inTransaction(() -> approvalService
-                        .ask(new ApprovalRequestContent(
+                        .askOnce(new ApprovalRequestContent(
                                 kind(),
                                 key.name(),
                                 CanonicalJson.EMPTY

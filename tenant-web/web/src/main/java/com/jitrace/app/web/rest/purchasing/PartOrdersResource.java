@@ -100,7 +100,7 @@ public class PartOrdersResource {
             description = "Late ones first, then the other unfinished ones.")
     @APIResponseSchema(value = PartOrderResponse[].class, responseCode = "200")
     public Response placed(@BeanParam PageParameters slice) {
-        return slice.list(PartOrder.ROWS_MAX, partOrderService::listPlaced, PartOrderResponse::of);
+        return slice.list(PartOrder.ROWS_MAX, partOrderService::list, PartOrderResponse::of);
     }
 
     @GET
