@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.consumer;
 
+import com.jitrace.app.consumer.unsealing.SealStatus;
+import com.jitrace.app.consumer.unsealing.ItemUnsealing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
@@ -131,7 +133,7 @@ class DescribedAnswersTest {
                 Optional.of(new Verdict.Sale("2026-12-24", "Hamburg", "DE-HH")),
                 Optional.of(new Verdict.Recall("product", "Bag", "The buckle breaks", "Bring it back")),
                 new PlaceComparison(CheckLocation.named("CN-4403"), "CN-5105", true, Set.of("CN-4405"), false),
-                new Verdict.Standing("sold", "L-7", 3, 1, "2026-12", 2),
+                new Verdict.Standing("sold", "L-7", 3, 1, "2026-12", 2, new SealStatus(true, Optional.of(new ItemUnsealing(NOW, "2026-12-27", "CN-4405", "")))),
                 new Verdict.Record(7, NOW, NOW, List.of("recall")),
                 new ExpectedLabelContent(new LotDates(day, day, day), Optional.of(product), LocalDate.EPOCH),
                 new PackVerdictReasons(
