@@ -53,7 +53,8 @@ record DemoTourWalk(SharedSite site) {
             String voucher = phone.read("voucher");
             phone.tap("claim").sees("claim.public").page().reload();
             phone.sees("claim.public").tap("next").sees("yours").page().goBack();
-            assertThat(phone.tap("use-hidden").page().getByTestId("voucher")).containsText(voucher.replaceFirst("(?s).*DEMO-", "DEMO-"));
+            assertThat(phone.tap("use-hidden").page().getByTestId("voucher"))
+                    .containsText(voucher.replaceFirst("(?s).*DEMO-", "DEMO-"));
             assertThat(phone.open(link(story, "bottle.scan")).page().getByTestId("my-voucher"))
                     .isVisible();
             phone.open(link(story, "bottle.hand-on")).sees("state.fine");

@@ -67,8 +67,7 @@ public record AccessFile(Path file, Instant moment, Optional<Instant> stopsKnown
                 | IllegalArgumentException
                 | NoSuchElementException
                 | IndexOutOfBoundsException e) {
-            throw new StartFailedException(
-                    file + " is damaged or from a newer version", e);
+            throw new StartFailedException(file + " is damaged or from a newer version", e);
         }
     }
 

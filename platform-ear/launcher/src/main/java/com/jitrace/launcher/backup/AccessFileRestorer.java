@@ -1,10 +1,10 @@
 package com.jitrace.launcher.backup;
 
-import com.jitrace.launcher.trouble.StartFailedException;
 import com.jitrace.launcher.placement.DatabaseServerList;
 import com.jitrace.launcher.settings.BackupSchedule;
 import com.jitrace.launcher.settings.LauncherSettings;
 import com.jitrace.launcher.settings.LauncherSettings.DatabaseChoice.External;
+import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

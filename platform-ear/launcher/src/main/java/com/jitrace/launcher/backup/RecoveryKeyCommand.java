@@ -60,8 +60,9 @@ record RecoveryKeyCommand(RecoveryKeyStore store, InputStream input, Consumer<St
     private void use() throws IOException {
         RecoveryKey other = RecoveryKey.read(INPUT, input);
         store.putAsideUnconfirmed(other)
-                .ifPresent(file -> say.accept("The earlier key was never confirmed, and only it opens the backups so far."
-                        + " It is now in " + file + ": take it off this machine, or delete it with those backups."));
+                .ifPresent(file -> say.accept(
+                        "The earlier key was never confirmed, and only it opens the backups so far." + " It is now in "
+                                + file + ": take it off this machine, or delete it with those backups."));
         store.confirm(other);
         sayChange();
     }

@@ -1,11 +1,11 @@
 package com.jitrace.launcher.backup;
 
-import java.util.Optional;
 import com.jitrace.launcher.home.SecretFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.bouncycastle.openpgp.PGPPublicKeyRing;
 import org.bouncycastle.openpgp.operator.bc.BcKeyFingerprintCalculator;
 
@@ -65,7 +65,8 @@ record RecoveryKeyStore(Path home) {
 
     /** Saves the only copy of an unconfirmed key before another takes its place; returns its file. */
     Optional<Path> putAsideUnconfirmed(RecoveryKey successor) throws IOException {
-        if (Files.notExists(privateFile()) || current().id().equals(successor.publicHalf().id())) {
+        if (Files.notExists(privateFile())
+                || current().id().equals(successor.publicHalf().id())) {
             return Optional.empty();
         }
         Path aside = privateFile().resolveSibling("recovery-key-" + current().id() + ".asc");

@@ -135,9 +135,7 @@ public final class ScheduledBackups implements AutoCloseable {
         public String basis() throws IOException, SQLException {
             try (Connection control = database.connect()) {
                 return keys.current().id() + " "
-                        + JdbcStatements.texts(
-                                control,
-                                """
+                        + JdbcStatements.texts(control, """
                                 SELECT CONCAT(COUNT(DISTINCT o.id), ' ', COUNT(DISTINCT a.organisation_id))
                                 FROM %1$s.organisation o LEFT JOIN %1$s.account a ON a.organisation_id = o.id
                                 WHERE o.kind = 'BRAND'""".formatted(InstalledDatabaseState.CONTROL));

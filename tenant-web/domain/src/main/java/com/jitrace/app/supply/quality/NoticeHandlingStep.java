@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.quality;
 
-import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.supply.hold.PartHold;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;

@@ -1,16 +1,17 @@
 package com.jitrace.app.supply.quality;
-import com.jitrace.app.organisation.event.StoredEvent;
-import java.util.Set;
-import com.jitrace.app.supply.hold.PartHoldChangedEvent;
-import com.jitrace.app.supply.hold.PartHold;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import java.util.List;
-import jakarta.inject.Inject;
+
 import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
-import java.util.Comparator;
-import java.util.Collections;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.supply.hold.PartHold;
+import com.jitrace.app.supply.hold.PartHoldChangedEvent;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
 
 /** Takes the mark "held" from a notice whose holds are all lifted, so that its goods can be held again. */
 @ApplicationScoped

@@ -1,11 +1,11 @@
 package com.jitrace.app.supply.quality;
 
-import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import jakarta.enterprise.context.Dependent;

@@ -1,6 +1,5 @@
 package com.jitrace.app.supply.recall;
 
-import java.util.HashMap;
 import com.jitrace.app.sync.document.ChainReferencedDocumentRepository;
 import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -9,6 +8,7 @@ import com.jitrace.chain.entry.RecallScope;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;

@@ -78,7 +78,8 @@ final class RecallAffectedItemFinder {
                 count += readModelQueries.runs(batch.getKey(), arrived.nextSetBit(0), arrived.length() - 1).stream()
                         .filter(run -> run.state().status().equals(ItemState.RELEASED)
                                 && run.state().custodian().equals(party))
-                        .mapToLong(run -> arrived.get(run.first(), run.last() + 1).cardinality())
+                        .mapToLong(
+                                run -> arrived.get(run.first(), run.last() + 1).cardinality())
                         .sum();
             }
         }

@@ -44,6 +44,7 @@ class RecallAnswerRepository {
                                 new RecallProgress.Reply(
                                         RecallProgress.Answer.valueOf(row.getString("answer")),
                                         row.getLong("items"),
-                                        row.getLong("answered_at"), 0)));
+                                        row.getLong("answered_at"),
+                                        0)));
     }
 }

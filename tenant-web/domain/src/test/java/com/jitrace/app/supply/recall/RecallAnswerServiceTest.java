@@ -1,13 +1,11 @@
 package com.jitrace.app.supply.recall;
 
-import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
-import com.jitrace.app.goods.movement.command.ReceiveGoodsCommand;
-import java.util.Optional;
-import com.jitrace.app.goods.movement.MovementService;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.movement.GoodsReclaimService;
+import com.jitrace.app.goods.movement.MovementService;
+import com.jitrace.app.goods.movement.command.ReceiveGoodsCommand;
+import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -16,8 +14,10 @@ import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.chain.entry.RecallScope;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -74,7 +74,8 @@ class RecallAnswerServiceTest {
                         new RecallProgress.Reply(
                                 RecallProgress.Answer.HELD,
                                 4,
-                                APPLICATION.clock().millis(), 0)));
+                                APPLICATION.clock().millis(),
+                                0)));
     }
 
     @Test
@@ -97,7 +98,8 @@ class RecallAnswerServiceTest {
 
         assertThat(wine.asShop(recallAnswerService::questions))
                 .filteredOn(question -> question.recall() == recall.id())
-                .map(question -> question.items() + " " + question.reply().orElseThrow().unanswered(question.items()))
+                .map(question ->
+                        question.items() + " " + question.reply().orElseThrow().unanswered(question.items()))
                 .containsExactly("2 2");
     }
 

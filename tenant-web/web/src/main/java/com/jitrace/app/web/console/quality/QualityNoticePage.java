@@ -1,6 +1,5 @@
 package com.jitrace.app.web.console.quality;
 
-import java.util.stream.Stream;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.hold.StandardHoldReasons;
@@ -17,6 +16,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Shows one quality notice with the goods concerned, the steps taken and the possible ones. */

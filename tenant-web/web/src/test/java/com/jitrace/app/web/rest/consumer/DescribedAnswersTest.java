@@ -1,7 +1,5 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.consumer.unsealing.SealStatus;
-import com.jitrace.app.consumer.unsealing.ItemUnsealing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
@@ -9,6 +7,8 @@ import com.jitrace.app.consumer.ownership.OwnableItemJson;
 import com.jitrace.app.consumer.pagefact.PublishedItemFact;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.ItemExpectedLocation;
+import com.jitrace.app.consumer.unsealing.ItemUnsealing;
+import com.jitrace.app.consumer.unsealing.SealStatus;
 import com.jitrace.app.consumer.verification.ExpectedLabelContent;
 import com.jitrace.app.consumer.verification.PackVerdictReasons;
 import com.jitrace.app.consumer.verification.PlaceComparison;
@@ -133,7 +133,14 @@ class DescribedAnswersTest {
                 Optional.of(new Verdict.Sale("2026-12-24", "Hamburg", "DE-HH")),
                 Optional.of(new Verdict.Recall("product", "Bag", "The buckle breaks", "Bring it back")),
                 new PlaceComparison(CheckLocation.named("CN-4403"), "CN-5105", true, Set.of("CN-4405"), false),
-                new Verdict.Standing("sold", "L-7", 3, 1, "2026-12", 2, new SealStatus(true, Optional.of(new ItemUnsealing(NOW, "2026-12-27", "CN-4405", "")))),
+                new Verdict.Standing(
+                        "sold",
+                        "L-7",
+                        3,
+                        1,
+                        "2026-12",
+                        2,
+                        new SealStatus(true, Optional.of(new ItemUnsealing(NOW, "2026-12-27", "CN-4405", "")))),
                 new Verdict.Record(7, NOW, NOW, List.of("recall")),
                 new ExpectedLabelContent(new LotDates(day, day, day), Optional.of(product), LocalDate.EPOCH),
                 new PackVerdictReasons(
