@@ -53,6 +53,11 @@ public class HiddenCodeServlet extends HttpServlet {
             follow(link.get(), request, response);
             return;
         }
+        Optional<ItemPageAddress> address = address(request.getRequestURI());
+        if (address.isPresent() && request.getParameter("claim") != null) {
+            leadToRegistration(address.get(), request, response);
+            return;
+        }
         Optional<OwnableItem> item = find(request, response);
         if (item.isPresent()) {
             if (item.get().verdict().standing().seal().isIntact()) {
@@ -64,6 +69,17 @@ public class HiddenCodeServlet extends HttpServlet {
                     request,
                     response);
         }
+    }
+
+    /** The app may be on another host, where the cookie is not. The hidden code follows {@code #}, so it is in no request. */
+    private static void leadToRegistration(
+            ItemPageAddress item, HttpServletRequest request, HttpServletResponse response) {
+        redirect(
+                response,
+                OwnerAppLinks.link(ItemServlet.chosen(request), "claim", item.encodedSerial())
+                        + HiddenCodeCookies.scanned(request, item.serial())
+                                .map(hiddenCode -> "//" + hiddenCode.reveal())
+                                .orElse(""));
     }
 
     /** The answer is the same for any code, so that it helps nobody to guess one. */

@@ -13,7 +13,6 @@ import com.jitrace.app.extension.PackPageSection;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductTexts;
 import com.jitrace.app.goods.transport.EndedTransportQueries.LastPosition;
-import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.text.Texts;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
@@ -43,10 +42,10 @@ public final class ItemPage {
     private final Optional<ProductTexts> productWords;
     private final List<Shown> pictures;
     private final Optional<LastPosition> lastPosition;
-    private final Optional<SecretText> scanned;
+    private final boolean capScanned;
 
     ItemPage(Verdict verdict, ItemPageParameters asked, PackPageContent packs, BrandContent brand) {
-        this(verdict, asked, packs, brand, Optional.empty(), Optional.empty());
+        this(verdict, asked, packs, brand, Optional.empty(), false);
     }
 
     ItemPage(
@@ -55,8 +54,8 @@ public final class ItemPage {
             PackPageContent packs,
             BrandContent brand,
             Optional<LastPosition> lastPosition,
-            Optional<SecretText> scanned) {
-        this.scanned = scanned;
+            boolean capScanned) {
+        this.capScanned = capScanned;
         this.lastPosition = lastPosition;
         this.brand = brand;
         this.verdict = verdict;
@@ -198,7 +197,7 @@ public final class ItemPage {
 
     /** Whether this browser has just scanned a hidden code for the item. */
     public boolean isCapScanned() {
-        return scanned.isPresent();
+        return capScanned;
     }
 
     public String brandName() {
@@ -301,7 +300,7 @@ public final class ItemPage {
     }
 
     public VerdictCard card() {
-        return new VerdictCard(this, wording, asked, isCapScanned());
+        return new VerdictCard(this, wording, asked, capScanned);
     }
 
     public ItemOpenedButtonSection sealSection() {
@@ -309,7 +308,7 @@ public final class ItemPage {
     }
 
     public OwnerAppLinks owning() {
-        return new OwnerAppLinks(verdict, wording, brand.hasHiddenCode(), scanned);
+        return new OwnerAppLinks(verdict, wording, brand.hasHiddenCode(), capScanned);
     }
 
     public ConsumerPlaceForm place() {

@@ -4,7 +4,6 @@ import com.jitrace.app.consumer.page.BrandContent;
 import com.jitrace.app.consumer.page.BrandContentReader;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictPackCaller;
-import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.passport.reading.PartPassportFinder;
 import com.jitrace.app.passport.reading.PublicPassportService;
@@ -17,7 +16,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 
 /** Combines a verdict, the brand's own text, its shops and the sections of industry packs into a page. */
 @ApplicationScoped
@@ -43,10 +41,14 @@ class ItemPageBuilder {
     }
 
     ItemPage page(Verdict verdict, ItemPageParameters asked, HttpServletRequest request) {
-        return page(verdict, asked, ItemServlet.languages(request), HiddenCodeCookies.scanned(request, verdict.code()));
+        return page(
+                verdict,
+                asked,
+                ItemServlet.languages(request),
+                HiddenCodeCookies.scanned(request, verdict.code()).isPresent());
     }
 
-    ItemPage page(Verdict verdict, ItemPageParameters asked, List<Locale> languages, Optional<SecretText> scanned) {
+    ItemPage page(Verdict verdict, ItemPageParameters asked, List<Locale> languages, boolean capScanned) {
         return new ItemPage(
                 verdict,
                 asked,
@@ -60,7 +62,7 @@ class ItemPageBuilder {
                                         .orElse(Map.of())),
                 brandContentReader.of(verdict, asked.text()),
                 brandContentReader.lastPosition(verdict),
-                scanned);
+                capScanned);
     }
 
     /** The page of a sample, with what the signed-in brand has typed. */

@@ -4,21 +4,20 @@ import com.jitrace.app.consumer.ownership.FirstOwnerClaimService;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.consumer.verification.VerdictWording;
+import com.jitrace.app.goods.code.HiddenCodeUrl;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
+import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The ways from a verdict's page into the app for owners.
  *
- * @param scanned the hidden code that this browser has just scanned or typed
+ * @param capScanned whether this browser has just scanned or typed the hidden code
  */
-public record OwnerAppLinks(
-        Verdict verdict, VerdictWording wording, boolean hasHiddenCode, Optional<SecretText> scanned) {
+public record OwnerAppLinks(Verdict verdict, VerdictWording wording, boolean hasHiddenCode, boolean capScanned) {
     /** The buyer of an unreleased item cannot register it, but can tell the brand there. */
     public boolean claimable() {
         return verdict.state() == VerdictState.NOT_RELEASED
@@ -33,12 +32,19 @@ public record OwnerAppLinks(
     }
 
     public String link(String screen) {
-        return "/m/?lang=" + wording.text().language().tag() + "#" + screen + "/" + verdict.code();
+        return link(wording.text().language(), screen, verdict.code());
     }
 
-    /** The hidden code follows {@code #}, so it is in no request. No cookie can bring it, because the app may be on another host. */
+    static String link(Language language, String screen, String code) {
+        return "/m/?lang=" + language.tag() + "#" + screen + "/" + code;
+    }
+
+    /** A scanned hidden code is added by a redirect, so that no page has it, and a link that is copied gives nothing away. */
     public String claimLink() {
-        return link("claim") + scanned.map(code -> "//" + code.reveal()).orElse("");
+        return capScanned
+                ? HiddenCodeUrl.PATH + verdict.code() + "?claim=yes&lang="
+                        + wording.text().language().tag()
+                : link("claim");
     }
 
     /** The numbers by which a buyer tells that a proof link is for this item. */

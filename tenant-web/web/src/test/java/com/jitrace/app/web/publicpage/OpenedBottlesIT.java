@@ -153,7 +153,7 @@ class OpenedBottlesIT {
         BRAND.offerVouchers(bottles, "A", "B");
         Drinker first = new Drinker();
         String form = first.scansCap(bottles, 0);
-        assertThat(first.page(first.presses(form, SHANTOU))).contains(bottles.ref() + "-A", "#claim/");
+        assertThat(first.page(first.presses(form, SHANTOU))).contains(bottles.ref() + "-A", "?claim=yes");
 
         Drinker stranger = new Drinker();
         assertThat(stranger.scansCap(bottles, 0)).contains(BLUE).doesNotContain("to-voucher", "use-hidden");
@@ -200,7 +200,7 @@ class OpenedBottlesIT {
 
         assertThat(drinker.scansCap(bottles, 0))
                 .contains("class=\"verdict red\"", "report-now")
-                .doesNotContain("use-hidden", "#claim/", "to-opened");
+                .doesNotContain("use-hidden", "#claim/", "?claim=", "to-opened");
         drinker.presses(form, SHANTOU);
         assertThat(events("item.opened", bottles)).isZero();
     }

@@ -6,7 +6,6 @@ import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.testing.Batch;
 import java.util.List;
-import java.util.Optional;
 
 /** What the page of an item shows to an English reader. */
 public final class ShownItems {
@@ -22,6 +21,6 @@ public final class ShownItems {
                 parameter -> null);
         return application
                 .the(ItemPageBuilder.class)
-                .page(application.the(VerdictService.class).verify(code), asked, List.of(), Optional.empty());
+                .page(application.the(VerdictService.class).verify(code), asked, List.of(), false);
     }
 }
