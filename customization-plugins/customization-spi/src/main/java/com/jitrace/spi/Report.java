@@ -1,6 +1,5 @@
 package com.jitrace.spi;
 
-import java.time.LocalDate;
 import java.util.List;
 
 /**
@@ -16,9 +15,6 @@ public record Report(String id, String titleKey, List<String> columnKeys) {
         }
     }
 
-    /**
-     * @param name the batch and the numbers of the items, like {@code 7F3KQ/0-11}
-     * @param day of their step in the brand's time zone, which is also that of the report's period
-     */
-    public record Goods(String name, int count, LocalDate day) {}
+    /** @param name the batch and the numbers of the items, like {@code 7F3KQ/0-11} */
+    public record Goods(String name, int count) {}
 }

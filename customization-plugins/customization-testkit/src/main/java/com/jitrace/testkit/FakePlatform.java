@@ -48,7 +48,7 @@ public final class FakePlatform {
     public static final String BRAND = "Brand";
 
     private static final String GTIN = "09520123456788";
-    private static final Report.Goods GOODS = new Report.Goods("7F3KQ/0", 1, LocalDate.of(2027, 1, 1));
+    private static final Report.Goods GOODS = new Report.Goods("7F3KQ/0", 1);
 
     private final IndustryPack pack;
     private final CheckedCalls calls;

@@ -17,7 +17,6 @@ import com.jitrace.spi.ValueType;
 import com.jitrace.spi.Values;
 import com.jitrace.spi.packfile.PackFileReader;
 import com.jitrace.spi.packfile.PackFileValidator;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -175,12 +174,7 @@ public abstract class IndustryPackContract extends ProductContract {
         calls.sections(() -> pack.consumerSections(after));
         pack.reports()
                 .forEach(report -> calls.rows(
-                        report,
-                        () -> pack.reportRows(
-                                report.id(),
-                                step,
-                                after,
-                                new Report.Goods("7F3KQ/0-11", 12, LocalDate.of(2027, 1, 1)))));
+                        report, () -> pack.reportRows(report.id(), step, after, new Report.Goods("7F3KQ/0-11", 12))));
     }
 
     private Stream<List<ProductAttribute>> forms() {

@@ -11,6 +11,8 @@ import com.jitrace.spi.ItemContext;
 import com.jitrace.spi.Phrase;
 import com.jitrace.spi.ProcessStep;
 import com.jitrace.spi.Report;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 
 /** A sortable row for each cooling, shipment and receipt, after 21 CFR 1.1340 and 1.1345. */
@@ -47,7 +49,7 @@ final class FoodTraceabilityReport {
                 : "";
         return List.of(List.of(
                 Phrase.key("food.step." + step.name()),
-                Phrase.of(goods.day()),
+                Phrase.of(LocalDate.ofInstant(step.at(), ZoneOffset.UTC)),
                 Phrase.of(item.lot().map(ItemContext.Lot::label).orElse("")),
                 Phrase.of(item.product().name()),
                 Phrase.of(item.product().gtin()),

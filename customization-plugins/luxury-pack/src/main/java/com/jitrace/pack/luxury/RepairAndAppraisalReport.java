@@ -12,6 +12,8 @@ import com.jitrace.spi.ItemContext;
 import com.jitrace.spi.Phrase;
 import com.jitrace.spi.ProcessStep;
 import com.jitrace.spi.Report;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 
 /** A row for each repair and appraisal. */
@@ -20,7 +22,7 @@ final class RepairAndAppraisalReport {
             "service",
             "luxury.report.service",
             List.of(
-                    "luxury.column.report-day",
+                    "luxury.column.day",
                     "luxury.column.step",
                     "luxury.column.product",
                     "luxury.reference",
@@ -39,7 +41,7 @@ final class RepairAndAppraisalReport {
             return List.of();
         }
         return List.of(List.of(
-                Phrase.of(goods.day()),
+                Phrase.of(LocalDate.ofInstant(step.at(), ZoneOffset.UTC)),
                 Phrase.key("luxury.step." + step.name()),
                 Phrase.of(item.product().name()),
                 Phrase.value(REFERENCE, item.product().values()),

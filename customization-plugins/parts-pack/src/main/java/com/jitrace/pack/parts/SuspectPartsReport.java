@@ -12,6 +12,8 @@ import com.jitrace.spi.ItemContext;
 import com.jitrace.spi.Phrase;
 import com.jitrace.spi.ProcessStep;
 import com.jitrace.spi.Report;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 
 /** Each quality hold and its lifting, with the facts for a report to a customer or to GIDEP. */
@@ -20,7 +22,7 @@ final class SuspectPartsReport {
             "suspects",
             "parts.report.suspects",
             List.of(
-                    "parts.column.report-day",
+                    "parts.column.day",
                     "parts.column.step",
                     "parts.concern",
                     "parts.part-number",
@@ -41,7 +43,7 @@ final class SuspectPartsReport {
             return List.of();
         }
         return List.of(List.of(
-                Phrase.of(goods.day()),
+                Phrase.of(LocalDate.ofInstant(step.at(), ZoneOffset.UTC)),
                 Phrase.key("parts.step." + step.name()),
                 Phrase.value(CONCERN, step.values()),
                 Phrase.value(PART_NUMBER, item.product().values()),

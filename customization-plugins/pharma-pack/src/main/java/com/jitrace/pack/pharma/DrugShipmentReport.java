@@ -11,6 +11,8 @@ import com.jitrace.spi.ItemContext;
 import com.jitrace.spi.Phrase;
 import com.jitrace.spi.ProcessStep;
 import com.jitrace.spi.Report;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 
 /** A row for each shipment, modelled on the transaction information of the US Drug Supply Chain Security Act. */
@@ -41,7 +43,7 @@ final class DrugShipmentReport {
             return List.of();
         }
         return List.of(List.of(
-                Phrase.of(goods.day()),
+                Phrase.of(LocalDate.ofInstant(step.at(), ZoneOffset.UTC)),
                 Phrase.value(ORDER, step.values()),
                 Phrase.of(item.product().name()),
                 Phrase.of(item.product().gtin()),

@@ -11,6 +11,8 @@ import com.jitrace.spi.ProcessStep;
 import com.jitrace.spi.Report;
 import com.jitrace.spi.Values;
 import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -48,7 +50,7 @@ final class CellarReport {
         Optional<BigDecimal> pure = litres.flatMap(all ->
                 product.number(ALCOHOL).map(percent -> all.multiply(percent).movePointLeft(2)));
         return List.of(List.of(
-                Phrase.of(goods.day()),
+                Phrase.of(LocalDate.ofInstant(step.at(), ZoneOffset.UTC)),
                 Phrase.key("wine.step." + step.name()),
                 Phrase.of(item.product().name()),
                 Phrase.of(item.product().gtin()),

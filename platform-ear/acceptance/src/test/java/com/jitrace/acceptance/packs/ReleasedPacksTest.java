@@ -17,7 +17,6 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -120,11 +119,7 @@ class ReleasedPacksTest {
                 pack.consumerSections(after),
                 pack.electronicLabel(after),
                 pack.labelLines(after),
-                pack.reportRows(
-                        pack.reports().getFirst().id(),
-                        one.step(),
-                        after,
-                        new Report.Goods("7F3KQ/0", 1, LocalDate.of(2027, 1, 1))));
+                pack.reportRows(pack.reports().getFirst().id(), one.step(), after, new Report.Goods("7F3KQ/0", 1)));
     }
 
     private static List<String> said(List<Finding> findings, PackTexts texts) {

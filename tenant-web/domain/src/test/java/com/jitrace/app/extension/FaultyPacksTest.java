@@ -104,7 +104,7 @@ class FaultyPacksTest {
                     (calls, item) -> assertThat(calls.reportRows(
                                     item,
                                     new Report("r", "r", List.of("c")),
-                                    new Report.Goods("A/1", 1, LocalDate.of(2027, 1, 1)),
+                                    new Report.Goods("A/1", 1),
                                     Locale.ENGLISH))
                             .isEmpty()),
             Map.entry(

@@ -25,7 +25,6 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
@@ -84,7 +83,7 @@ class PackReportJob implements JobHandler {
         }
         PrivateResultFile result = new PrivateResultFile(run);
         ZoneId zone = siteFinder.zoneOf(run.organisation());
-        Sheet sheet = new Sheet(run, report.get(), zone);
+        Sheet sheet = new Sheet(run, report.get());
         try (Writer out = new OutputStreamWriter(result.open(), StandardCharsets.UTF_8)) {
             Optional<String> failure = sheet.write(
                     out, startOf(parameters.text("from"), 0, zone), startOf(parameters.text("to"), 1, zone));
@@ -112,16 +111,14 @@ class PackReportJob implements JobHandler {
     private final class Sheet {
         private final JobRun run;
         private final IndustryPackReport report;
-        private final ZoneId zone;
         private final Language language;
         private final PackContextPurpose query;
         private long rows;
         private long characters;
 
-        Sheet(JobRun run, IndustryPackReport report, ZoneId zone) {
+        Sheet(JobRun run, IndustryPackReport report) {
             this.run = run;
             this.report = report;
-            this.zone = zone;
             this.language = Language.named(run.parameters().text("language")).orElseThrow();
             this.query = new PackContextPurpose(
                     PackContextPurpose.Purpose.REPORT,
@@ -167,10 +164,7 @@ class PackReportJob implements JobHandler {
                         .map(item -> packCaller.reportRows(
                                 item,
                                 report.report(),
-                                new Report.Goods(
-                                        group.name(),
-                                        group.run().count(),
-                                        LocalDate.ofInstant(Instant.ofEpochMilli(step.happenedAt()), zone)),
+                                new Report.Goods(group.name(), group.run().count()),
                                 language.locale()))
                         .orElse(Optional.of(List.of()));
                 if (answer.isEmpty()) {

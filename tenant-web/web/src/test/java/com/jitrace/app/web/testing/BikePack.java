@@ -122,17 +122,14 @@ public class BikePack implements IndustryPack {
 
     @Override
     public List<Report> reports() {
-        return List.of(new Report("receipts", "title", List.of("title", "by", "cold", "title")));
+        return List.of(new Report("receipts", "title", List.of("title", "by", "cold")));
     }
 
     @Override
     public List<List<Phrase>> reportRows(String reportId, ProcessStep step, ItemContext item, Report.Goods goods) {
         return step.is(Act.RECEIVE)
                 ? List.of(List.of(
-                        Phrase.of(goods.name()),
-                        Phrase.of(step.by().name()),
-                        Phrase.value(COLD, step.values()),
-                        Phrase.of(goods.day())))
+                        Phrase.of(goods.name()), Phrase.of(step.by().name()), Phrase.value(COLD, step.values())))
                 : List.of();
     }
 

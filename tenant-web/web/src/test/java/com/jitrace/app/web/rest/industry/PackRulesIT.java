@@ -193,12 +193,12 @@ class PackRulesIT {
         assertThat(report("2000-01-01", "2099-01-01"))
                 .singleElement()
                 .asString()
-                .matches(bikes.ref() + "/0-9,\\w.*,-4.5,.*");
+                .matches(bikes.ref() + "/0-9,\\w.*,-4.5");
         assertThat(report("2000-01-01", "2001-01-01")).isEmpty();
     }
 
     @Test
-    void aReportHasTheDaysOfTheBrandsTimeZone() {
+    void aReportsPeriodIsInTheBrandsTimeZone() {
         release();
         BRAND.partner().expects(bikes.all());
         Instant received = APPLICATION.clock().instant();
@@ -209,7 +209,7 @@ class PackRulesIT {
             BRAND.organisation.as(
                     Role.BRAND_ADMIN, () -> APPLICATION.the(SiteService.class).chooseZone(zone));
             String day = LocalDate.ofInstant(received, ZoneId.of(zone)).toString();
-            assertThat(report(day, day)).as(zone).singleElement().asString().endsWith(day);
+            assertThat(report(day, day)).as(zone).hasSize(1);
         }
     }
 
