@@ -64,7 +64,7 @@ record DemoTourWalk(SharedSite site) {
     private void aPart(Desk newcomer) {
         Page page = newcomer.page();
         signIn(newcomer, "part.supplier");
-        assertThat(page.getByTestId("part-record")).containsText("49");
+        assertThat(page.getByTestId("part-record")).containsText("48.9 mm");
 
         String cork = signIn(newcomer, "part.gate");
         newcomer.fill("scan", cork).page().keyboard().press("Enter");
