@@ -49,7 +49,7 @@ class WarningsEverywhereIT {
 
     private record Card(String state, String colour, String headline, String text) {
         static Card in(String html) {
-            Element card = Jsoup.parse(html).expectFirst("[data-state]");
+            Element card = Jsoup.parse(html).expectFirst("[data-state], .verdict");
             return new Card(
                     card.attr("data-state"),
                     card.expectFirst(".verdict").className().replace("verdict ", ""),
@@ -101,7 +101,7 @@ class WarningsEverywhereIT {
         try (ZipFile export = export(brand);
                 SiteVisitor site = new SiteVisitor(export)) {
             assertThat(Card.in(site.verdict(wine.code(0), "en")).colour()).isEqualTo("blue");
-            assertThat(Card.in(site.verdict(wine.code(1), "en")).headline()).contains("was copied");
+            assertThat(Card.in(site.verdict(wine.code(1), "en")).headline()).contains("found copies");
             Card stolen = Card.in(site.verdict(wine.code(2), "zh-CN"));
             assertThat(stolen.colour()).isEqualTo("red");
             assertThat(stolen.text()).contains("不在证明范围内");
