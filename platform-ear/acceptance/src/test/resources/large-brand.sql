@@ -24,12 +24,12 @@ INSERT INTO rm_run (ref, first_index, last_index, status, custodian, addressee, 
 SELECT ref, k * 20, k * 20 + 19, status, custodian, addressee, place, IF(k = 0, MD5(i), ''), product FROM g;
 INSERT INTO rm_event (leaf_index, part, ref, first_index, last_index, act, author, region, height, block_time)
 SELECT 1000000 + i, 0, ref, k * 20, k * 20 + 19, IF(k < 6, 'receive', 'sell'), custodian, place, 1, at FROM g;
-INSERT INTO rm_holding SELECT ref, custodian, addressee, place, status, product, 20, at, IF(k = 1, at + 172800000, 0), 0 FROM g;
-INSERT INTO rm_sale SELECT at DIV 86400000, ref, custodian, place, product, 20 FROM g WHERE k > 5;
+INSERT INTO rm_holding SELECT ref, custodian, addressee, place, status, product, 20, at, IF(k = 1, at + 172800000, 0), 0, 0 FROM g;
+INSERT INTO rm_flow SELECT at DIV 900000, ref, custodian, 'sold', place, product, 20 FROM g WHERE k > 5;
 INSERT INTO check_day (epoch_day, product_id, place, checks) SELECT at DIV 86400000, product, place, 1 + i % 9 FROM g;
 INSERT INTO item_check_sum (ref, item_index, checks) SELECT ref, k * 20, 1 + i % 9 FROM g;
 SELECT MIN(stage) INTO @stage FROM item_check_day;
 INSERT INTO item_check_day (ref, item_index, epoch_day, stage, place, guessed, checks, wrong_inner_codes, second_claims)
 SELECT ref, k * 20, at DIV 86400000, @stage, place, FALSE, 1 + i % 9, 0, 0 FROM g;
-ANALYZE TABLE product, production_lot, code_batch, rm_batch, rm_unit, rm_run, rm_event, rm_holding, rm_sale, check_day, item_check_sum, item_check_day;
+ANALYZE TABLE product, production_lot, code_batch, rm_batch, rm_unit, rm_run, rm_event, rm_holding, rm_flow, check_day, item_check_sum, item_check_day;
 UPDATE table_version SET version = version + 1;

@@ -1,13 +1,25 @@
 // Gives a page's chart its options and the theme's colours, and new data when the page is renewed.
 (() => {
   'use strict';
-  const COLOURS = { named: '--c1', guessed: '--c2', 'no-place': '--edge', outside: '--bad', sold: '--c1', stock: '--c2', way: '--c3' };
+  const COLOURS = {
+    named: '--c1',
+    guessed: '--c2',
+    'no-place': '--edge',
+    outside: '--bad',
+    sold: '--c1',
+    stock: '--c2',
+    way: '--c3',
+    'year-shipped': '--c1',
+    'year-sold': '--c2',
+    'year-diverted': '--bad',
+  };
+  const COMPACT = { notation: 'compact', minimumFractionDigits: 0, maximumFractionDigits: 1 };
   const token = name => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
 
   const styled = series => {
     const colour = token(COLOURS[series.id]);
-    const shape = series.id === 'outside' ? { type: 'line', stack: 'items', borderWidth: 2, pointRadius: 0 } : { stack: 'checks' };
-    return { ...series, ...shape, backgroundColor: colour, borderColor: colour, maxBarThickness: 32 };
+    const shape = series.id === 'outside' ? { type: 'line', stack: 'items', borderWidth: 2, pointRadius: 0 } : {};
+    return { stack: 'checks', ...series, ...shape, backgroundColor: colour, borderColor: colour, maxBarThickness: 32 };
   };
   const data = () => {
     const { labels, datasets } = JSON.parse(document.getElementById('chart-data').value);
@@ -17,7 +29,7 @@
   const options = () => {
     const ticks = { color: token('--soft'), maxRotation: 0, precision: 0 };
     const names = { stacked: true, grid: { display: false }, ticks };
-    const amounts = { stacked: true, beginAtZero: true, grid: { color: token('--line') }, ticks };
+    const amounts = { stacked: true, beginAtZero: true, grid: { color: token('--line') }, ticks: { ...ticks, format: COMPACT } };
     // Days run from left to right; other names need a line each.
     const inRows = 'inRows' in document.getElementById('chart-data').dataset;
     return {

@@ -150,6 +150,7 @@ class EveryPageIT {
         }
     }
 
+    @Tag("deep-app")
     @Test
     void theStoriesOfTheTourWorkAsWritten() {
         new DemoTourWalk(site).walk();

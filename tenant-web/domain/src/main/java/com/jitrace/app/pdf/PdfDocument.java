@@ -139,6 +139,22 @@ public final class PdfDocument implements AutoCloseable {
         });
     }
 
+    public void keyFigures(List<PdfKeyFigures.Figure> figures) {
+        drawn(() -> {
+            new PdfKeyFigures(figures).draw(pages, fonts, lines, part("P"));
+            return this;
+        });
+    }
+
+    public void chart(PdfBarChart chart) {
+        drawn(() -> {
+            PDStructureElement figure = part("Figure");
+            figure.setAlternateDescription(chart.description());
+            chart.draw(pages, fonts, figure);
+            return this;
+        });
+    }
+
     public void heading(String words) {
         drawn(() -> {
             pages.need(PdfTextStyle.HEADING.leading() + 4 * PdfTextStyle.BODY.leading() + GAP);

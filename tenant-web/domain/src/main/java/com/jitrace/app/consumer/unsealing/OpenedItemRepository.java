@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.unsealing;
 
+import java.util.Map;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.Dependent;
@@ -17,9 +18,6 @@ public class OpenedItemRepository {
             return withdrawn ? Optional.empty() : Optional.of(new ItemUnsealing(openedAt, openedOn, area, browserHash));
         }
     }
-
-    /** @param partner that had the item, or "" */
-    public record OpenedItem(String ref, int itemIndex, String area, String partner) {}
 
     private final Session session;
 
@@ -75,12 +73,12 @@ public class OpenedItemRepository {
                 .execute(session);
     }
 
-    /** @param end the first millisecond after the period */
-    public List<OpenedItem> openedBetween(long start, long end) {
-        return Sql.of(
-                        "SELECT ref, item_index, area, partner FROM unsealing WHERE opened_at >= ? AND opened_at < ? AND NOT withdrawn",
-                        start,
-                        end)
-                .list(session, OpenedItem.class);
+    /**
+     * By the code of the city, or of the region if no city is known.
+     *
+     * @param end the first millisecond after the period
+     */
+    public Map<String, Long> countsByArea(long start, long end) {
+        return Sql.of("SELECT area, COUNT(*) FROM unsealing WHERE opened_at >= ? AND opened_at < ? AND NOT withdrawn GROUP BY area", start, end).sums(session);
     }
 }

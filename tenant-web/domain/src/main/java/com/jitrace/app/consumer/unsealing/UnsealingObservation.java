@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.unsealing;
 
+import com.jitrace.app.sync.readmodel.OpenedItem;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.EventDetails;
@@ -12,8 +13,8 @@ import java.util.stream.Stream;
 
 /** The observations about a seal on the chain (docs/spec/documents.md). A journey has no kinds, so each is known there by a fixed {@code doc}. */
 public enum UnsealingObservation {
-    OPENED("opened"),
-    WITHDRAWN("opened-withdrawn");
+    OPENED(OpenedItem.OBSERVATION),
+    WITHDRAWN(OpenedItem.WITHDRAWAL);
 
     private final String kind;
     private final String doc;

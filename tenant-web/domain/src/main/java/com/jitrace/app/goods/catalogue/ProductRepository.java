@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.catalogue;
 
+import java.util.Currency;
 import com.jitrace.app.extension.BrandOwnRulePack;
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.organisation.feature.FeatureUsageProbe;
@@ -63,6 +64,30 @@ public class ProductRepository {
     int setRecordsUnsealing(String productId, boolean records) {
         return Sql.of("UPDATE product SET records_unsealing = ? WHERE id = ?", records, productId)
                 .update(session);
+    }
+
+    /** The rows {@code id, price_hundredths} of all products; the price is NULL for one that has none. */
+    public static Sql prices() {
+        return Sql.of("SELECT id, price_hundredths FROM product");
+    }
+
+    Optional<Price> price(String productId) {
+        return Sql.of("SELECT price_hundredths, currency FROM product WHERE id = ? AND price_hundredths IS NOT NULL", Sql.ascii(productId))
+                .first(session, row -> new Price(Price.ofHundredths(row.getLong("price_hundredths")), Currency.getInstance(row.getString("currency"))));
+    }
+
+    /** The one currency of the prices of all products but this one. */
+    public Optional<Currency> currency(String exceptProductId) {
+        return Sql.of("SELECT currency FROM product WHERE price_hundredths IS NOT NULL AND id <> ? LIMIT 1", Sql.ascii(exceptProductId))
+                .first(session, row -> Currency.getInstance(row.getString("currency")));
+    }
+
+    void setPrice(String productId, Optional<Price> price) {
+        Sql.of("UPDATE product SET price_hundredths = NULLIF(?, 0), currency = ? WHERE id = ?",
+                        price.map(Price::hundredths).orElse(0L),
+                        price.map(known -> known.currency().getCurrencyCode()).orElse(""),
+                        productId)
+                .execute(session);
     }
 
     List<Product> withSku(String sku) {

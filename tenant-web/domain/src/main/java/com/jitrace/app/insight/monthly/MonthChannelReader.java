@@ -1,5 +1,6 @@
 package com.jitrace.app.insight.monthly;
 
+import com.jitrace.app.consumer.unsealing.OpenedItemRepository;
 import com.jitrace.app.channel.flow.ChannelMapFilter;
 import com.jitrace.app.channel.flow.FilteredCheckTotalQueries;
 import com.jitrace.app.channel.flow.PartnerDiversionRank;
@@ -25,7 +26,7 @@ import java.util.stream.Collectors;
 record MonthChannelReader(
         FilteredCheckTotalQueries.Factory channelQueriesFactory,
         MonthlyCheckQueries scanAnalysisQueries,
-        MonthUnsealingReader monthUnsealingReader,
+        OpenedItemRepository openedItemRepository,
         YearMonth month,
         ZoneId zone) {
 
@@ -38,15 +39,15 @@ record MonthChannelReader(
                 new ChannelMapFilter(month.lengthOfMonth(), "", "", ""),
                 month.atEndOfMonth().toEpochDay());
         Map<String, PlaceScans> regions = sums(scanAnalysisQueries.byRegion(month), channels.places());
-        Map<String, Long> opened = monthUnsealingReader.byArea(month, zone);
+        Map<String, Long> opened = openedItemRepository.countsByArea(MonthlyReportReader.start(month, zone), MonthlyReportReader.start(month.plusMonths(1), zone));
         opened.forEach(
-                (area, items) -> regions.merge(AreaHierarchy.region(area), PlaceScans.ofSold(items), PlaceScans::plus));
+                (area, items) -> regions.merge(AreaHierarchy.region(area), PlaceScans.ofOpened(items), PlaceScans::plus));
         regions.keySet().removeIf(place -> !Regions.known(place));
         Map<String, PlaceScans> cities = sums(scanAnalysisQueries.byCity(month), channels.cities());
         opened.keySet().stream()
                 .filter(AdministrativeDivisions::known)
                 .forEach(
-                        city -> cities.merge(city, PlaceScans.ofSold(opened.getOrDefault(city, 0L)), PlaceScans::plus));
+                        city -> cities.merge(city, PlaceScans.ofOpened(opened.getOrDefault(city, 0L)), PlaceScans::plus));
         regions.keySet().stream()
                 .filter(AdministrativeDivisions::isCity)
                 .forEach(city -> cities.put(city, regions.get(city)));
@@ -79,21 +80,21 @@ record MonthChannelReader(
     static class Factory {
         private final FilteredCheckTotalQueries.Factory channelQueriesFactory;
         private final MonthlyCheckQueries monthlyCheckQueries;
-        private final MonthUnsealingReader monthUnsealingReader;
+        private final OpenedItemRepository openedItemRepository;
 
         @Inject
         Factory(
                 FilteredCheckTotalQueries.Factory channelQueriesFactory,
                 MonthlyCheckQueries monthlyCheckQueries,
-                MonthUnsealingReader monthUnsealingReader) {
+                OpenedItemRepository openedItemRepository) {
             this.channelQueriesFactory = channelQueriesFactory;
             this.monthlyCheckQueries = monthlyCheckQueries;
-            this.monthUnsealingReader = monthUnsealingReader;
+            this.openedItemRepository = openedItemRepository;
         }
 
         MonthChannelReader create(YearMonth month, ZoneId zone) {
             return new MonthChannelReader(
-                    channelQueriesFactory, monthlyCheckQueries, monthUnsealingReader, month, zone);
+                    channelQueriesFactory, monthlyCheckQueries, openedItemRepository, month, zone);
         }
     }
 }

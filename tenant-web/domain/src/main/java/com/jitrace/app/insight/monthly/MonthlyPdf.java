@@ -1,5 +1,9 @@
 package com.jitrace.app.insight.monthly;
 
+import com.jitrace.app.pdf.PdfKeyFigures;
+import com.jitrace.app.pdf.PdfBarChart;
+import java.text.NumberFormat;
+import com.jitrace.app.insight.numbers.BusinessSummary;
 import com.jitrace.app.insight.monthly.MonthlyReport.Diversion;
 import com.jitrace.app.insight.monthly.MonthlyReport.Line;
 import com.jitrace.app.insight.monthly.MonthlyReport.PartnerTrade;
@@ -16,18 +20,20 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** Draws a monthly report on at most two pages. */
+/** Draws a monthly report on at most three pages: the year, and then the month. */
 public record MonthlyPdf(MonthlyReport report, Texts text) {
     static final int LINES_MAX = 5;
     private static final List<Integer> COLUMN_SHARES = List.of(40, 21, 21, 18);
     private static final List<Integer> DIVERSION_COLUMN_SHARES = List.of(40, 21, 39);
-    private static final List<Integer> SOLD_COLUMN_SHARES = List.of(28, 18, 18, 18, 18);
+    private static final List<Integer> FIVE_COLUMN_SHARES = List.of(28, 18, 18, 18, 18);
     private static final int CASES_IN_A_ROW = 2;
 
     public byte[] draw(Clock clock) {
         try (PdfDocument paper = PdfDocument.begin(
                 new PdfMetadata(report.title(text), text.language().locale(), clock.millis(), report.brand()), clock)) {
             paper.title(report.brand(), report.title(text));
+            year(paper);
+            paper.heading(text.month(report.month()));
             paper.paragraph(report.summary(text));
             paper.paragraph(report.diversionSummary(text));
             paper.note(report.legend(text));
@@ -36,7 +42,7 @@ public record MonthlyPdf(MonthlyReport report, Texts text) {
             table(
                     paper,
                     "partners",
-                    List.of("partner", "shipped", "sold", "new-cases"),
+                    List.of("partner", "shipped", "returned", "sold", "new-cases"),
                     report.partners(),
                     this::trade);
             cases(paper);
@@ -46,6 +52,38 @@ public record MonthlyPdf(MonthlyReport report, Texts text) {
                     MinuteFormat.of(clock.millis(), report.zone()),
                     (page, pages) -> text.say("paper.page", page, pages));
         }
+    }
+
+    private void year(PdfDocument paper) {
+        BusinessSummary year = report.year();
+        paper.note(text.say("summary.period-until", text.month(report.month())));
+        paper.keyFigures(year.keyFigures(text).stream()
+                .map(figure -> new PdfKeyFigures.Figure(figure.title(), figure.figure(), figure.detail()))
+                .toList());
+        if (!year.caveat(text).isEmpty()) {
+            paper.note(year.caveat(text));
+        }
+        paper.heading(year.chartTitle(text));
+        paper.chart(new PdfBarChart(
+                year.monthNames(text),
+                year.series(text).stream().map(series -> new PdfBarChart.Series(series.title(), series.amounts())).toList(),
+                text.language().locale()));
+        dealers(paper, "summary.best", year.best());
+        dealers(paper, "summary.worst", year.worst());
+    }
+
+    private void dealers(PdfDocument paper, String title, List<BusinessSummary.Dealer> dealers) {
+        if (dealers.isEmpty()) {
+            return;
+        }
+        NumberFormat number = NumberFormat.getIntegerInstance(text.language().locale());
+        paper.heading(text.say(title));
+        paper.tableOfLines(
+                FIVE_COLUMN_SHARES,
+                Stream.of("monthly.partner", "measure.net-shipped", "stage.sold", "measure.sold-rate", "measure.diverted").map(text::say).toList(),
+                dealers.stream()
+                        .map(dealer -> List.of(dealer.name(), number.format(dealer.measures().netShipped()), number.format(dealer.measures().sold()), dealer.measures().soldRate().written(text), number.format(dealer.measures().diverted())))
+                        .toList());
     }
 
     /** Lists without a line are left out. */
@@ -71,16 +109,16 @@ public record MonthlyPdf(MonthlyReport report, Texts text) {
 
     /** The column of opened items is left out for a brand that has none. */
     private void places(PdfDocument paper, String title, String name, List<Line<PlaceScans>> lines) {
-        if (lines.stream().allMatch(line -> line.now().sold() + line.before().sold() == 0)) {
+        if (lines.stream().allMatch(line -> line.now().opened() + line.before().opened() == 0)) {
             table(paper, title, List.of(name, "checks", "items", "from-outside"), lines, this::place);
         } else {
             heading(paper, title, lines.size());
             paper.tableOfLines(
-                    SOLD_COLUMN_SHARES,
+                    FIVE_COLUMN_SHARES,
                     header(List.of(name, "checks", "items", "from-outside", "opened")),
                     lines.stream()
                             .limit(LINES_MAX)
-                            .map(line -> Stream.concat(place(line).stream(), Stream.of(both(line, PlaceScans::sold)))
+                            .map(line -> Stream.concat(place(line).stream(), Stream.of(both(line, PlaceScans::opened)))
                                     .toList())
                             .toList());
         }
@@ -117,8 +155,7 @@ public record MonthlyPdf(MonthlyReport report, Texts text) {
             paper.note(text.say("monthly.nothing"));
         } else {
             paper.tableOfLines(
-                    COLUMN_SHARES,
-                    header(columns),
+columns.size() == COLUMN_SHARES.size() ? COLUMN_SHARES : FIVE_COLUMN_SHARES, header(columns),
                     lines.stream().limit(LINES_MAX).map(cells).toList());
         }
     }
@@ -128,14 +165,13 @@ public record MonthlyPdf(MonthlyReport report, Texts text) {
                 line.name(),
                 both(line, Scans::checks),
                 both(line, Scans::items),
-                text.say("monthly.both", line.now().rate(text), line.before().rate(text)));
+                text.say("monthly.both", line.now().rate().written(text), line.before().rate().written(text)));
     }
 
     private List<String> trade(Line<PartnerTrade> line) {
         return List.of(
                 line.name(),
-                both(line, PartnerTrade::shipped),
-                both(line, PartnerTrade::sold),
+both(line, trade -> trade.measures().shipped()), both(line, trade -> trade.measures().returned()), both(line, trade -> trade.measures().sold()),
                 both(line, PartnerTrade::cases));
     }
 

@@ -1,5 +1,8 @@
 package com.jitrace.app.insight.monthly;
 
+import com.jitrace.app.insight.numbers.Rate;
+import com.jitrace.app.insight.numbers.Measures;
+import com.jitrace.app.insight.numbers.BusinessSummary;
 import com.jitrace.app.text.Texts;
 import java.text.NumberFormat;
 import java.time.YearMonth;
@@ -11,12 +14,14 @@ import org.jspecify.annotations.Nullable;
  * A brand's month, worded in one language. Each list has its largest line first.
  *
  * @param complete false while the month lasts
+ * @param year the twelve months up to this one
  */
 public record MonthlyReport(
         String brand,
         YearMonth month,
         ZoneId zone,
         boolean complete,
+        BusinessSummary year,
         Line<Scans> total,
         List<Line<Scans>> markets,
         List<Line<Scans>> products,
@@ -28,7 +33,7 @@ public record MonthlyReport(
 
     /**
      * @param items the different items that were checked
-     * @param supplied the items released, or sent to the market, in the twelve months up to the month's end
+     * @param supplied the items shipped, less returns, in the twelve months up to the month's end
      */
     public record Scans(long checks, long items, long supplied) {
         static final Scans NONE = new Scans(0, 0, 0);
@@ -37,27 +42,14 @@ public record MonthlyReport(
             return new Scans(checks + more.checks, items + more.items, supplied + more.supplied);
         }
 
-        /** The rate as a number, for sorting and files; null when nothing was supplied. */
-        public @Nullable Double percent() {
-            return supplied > 0 ? Math.round(10_000.0 * items / supplied) / 100.0 : null;
-        }
-
-        /** A dash when nothing was supplied. */
-        public String rate(Texts text) {
-            NumberFormat percent =
-                    NumberFormat.getPercentInstance(text.language().locale());
-            percent.setMaximumFractionDigits(2);
-            return supplied > 0 ? percent.format((double) items / supplied) : "–";
+        public Rate rate() {
+            return new Rate(items, supplied);
         }
     }
 
-    /** Items shipped to a partner, its items that were sold or opened, and new cases that name it. */
-    public record PartnerTrade(long shipped, long sold, long cases) {
-        static final PartnerTrade NONE = new PartnerTrade(0, 0, 0);
-
-        PartnerTrade plus(PartnerTrade more) {
-            return new PartnerTrade(shipped + more.shipped, sold + more.sold, cases + more.cases);
-        }
+    /** A partner's figures, and the new cases that name it. */
+    public record PartnerTrade(Measures measures, long cases) {
+        static final PartnerTrade NONE = new PartnerTrade(Measures.NONE, 0);
     }
 
     /**
@@ -76,9 +68,9 @@ public record MonthlyReport(
     /**
      * @param items the different items that were checked
      * @param outside the unsold items that were checked here, outside their partner's territory
-     * @param sold the items that were opened here
+     * @param opened the items that were opened here
      */
-    public record PlaceScans(long checks, long items, long outside, long sold) {
+    public record PlaceScans(long checks, long items, long outside, long opened) {
 
         static final PlaceScans NONE = new PlaceScans(0, 0, 0);
 
@@ -86,12 +78,12 @@ public record MonthlyReport(
             this(checks, items, outside, 0);
         }
 
-        static PlaceScans ofSold(long sold) {
-            return new PlaceScans(0, 0, 0, sold);
+        static PlaceScans ofOpened(long opened) {
+            return new PlaceScans(0, 0, 0, opened);
         }
 
         PlaceScans plus(PlaceScans more) {
-            return new PlaceScans(checks + more.checks, items + more.items, outside + more.outside, sold + more.sold);
+            return new PlaceScans(checks + more.checks, items + more.items, outside + more.outside, opened + more.opened);
         }
     }
 
@@ -124,8 +116,8 @@ public record MonthlyReport(
                 "monthly.summary",
                 total.now().checks(),
                 total.before().checks(),
-                total.now().rate(text),
-                total.before().rate(text),
+                total.now().rate().written(text),
+                total.before().rate().written(text),
                 cases.getFirst().now(),
                 cases.getFirst().before());
     }

@@ -1,5 +1,8 @@
 package com.jitrace.app.insight.monthly;
 
+import com.jitrace.app.sync.projection.ReadModelRebuildRepository;
+import com.jitrace.app.insight.numbers.BusinessSummaryReader;
+import com.jitrace.app.insight.numbers.BusinessSummary;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertCounts;
 import com.jitrace.app.channel.casework.CaseDecision;
@@ -37,8 +40,7 @@ class MonthlyReportBuilder {
     private static final Comparator<Scans> BY_CHECKS =
             Comparator.comparingLong(Scans::checks).thenComparingLong(Scans::supplied);
     private static final Comparator<PartnerTrade> BY_CASES = Comparator.comparingLong(PartnerTrade::cases)
-            .thenComparingLong(PartnerTrade::shipped)
-            .thenComparingLong(PartnerTrade::sold);
+            .thenComparingLong(trade -> trade.measures().shipped()).thenComparingLong(trade -> trade.measures().sold());
 
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
@@ -47,7 +49,9 @@ class MonthlyReportBuilder {
     private final ProjectionProgress progress;
     private final Clock clock;
     private final MonthChannelReader.Factory monthChannelQueriesFactory;
-    private final MonthlyReportReader.Factory monthQueriesFactory;
+    private final MonthlyReportReader monthlyReportReader;
+    private final BusinessSummaryReader businessSummaryReader;
+ private final ReadModelRebuildRepository readModelRebuildRepository;
     private final SiteFinder siteFinder;
     private final ProductRepository productRepository;
 
@@ -60,7 +64,7 @@ class MonthlyReportBuilder {
             ProjectionProgress progress,
             Clock clock,
             MonthChannelReader.Factory monthChannelQueriesFactory,
-            MonthlyReportReader.Factory monthQueriesFactory,
+            MonthlyReportReader monthlyReportReader, BusinessSummaryReader businessSummaryReader, ReadModelRebuildRepository readModelRebuildRepository,
             SiteFinder siteFinder,
             ProductRepository productRepository) {
         this.databases = databases;
@@ -70,7 +74,9 @@ class MonthlyReportBuilder {
         this.progress = progress;
         this.clock = clock;
         this.monthChannelQueriesFactory = monthChannelQueriesFactory;
-        this.monthQueriesFactory = monthQueriesFactory;
+        this.monthlyReportReader = monthlyReportReader;
+        this.businessSummaryReader = businessSummaryReader;
+ this.readModelRebuildRepository = readModelRebuildRepository;
         this.siteFinder = siteFinder;
         this.productRepository = productRepository;
     }
@@ -82,19 +88,20 @@ class MonthlyReportBuilder {
     /** False while the read model is being rebuilt. */
     boolean hasAllRecords(OrganisationId brand) {
         long due = progress.of(brand).dueHeight();
-        return databases.inTransaction(brand, readModelQueries::cursor).height() >= due;
+        return databases.inTransaction(brand, () -> readModelQueries.cursor().height() >= due && !readModelRebuildRepository.isRequested());
     }
 
     MonthlyReport of(OrganisationId brand, YearMonth month, Texts text) {
         String name = organisationDirectory.find(brand).orElseThrow().name();
         Map<String, String> partnerNames = partnerLookup.all(brand).stream()
                 .collect(Collectors.toMap(PartnerDirectoryEntry::party, PartnerDirectoryEntry::name));
+        String party = organisationDirectory.brandParty(brand);
+        BusinessSummary year = businessSummaryReader.read(brand, month);
         boolean complete = month.isBefore(thisMonth(brand));
         return databases.inTransaction(brand, () -> {
             ZoneId zone = siteFinder.zone();
-            MonthlyReportReader queries = monthQueriesFactory.create(month, zone);
-            MonthlyReportReader.MonthSums now = queries.sums(0);
-            MonthlyReportReader.MonthSums before = queries.sums(1);
+            MonthlyReportReader.MonthSums now = monthlyReportReader.sums(party, month, zone);
+            MonthlyReportReader.MonthSums before = monthlyReportReader.sums(party, month.minusMonths(1), zone);
             Map<String, String> countries = Stream.of(now, before)
                     .flatMap(sums -> sums.markets().keySet().stream())
                     .distinct()
@@ -107,7 +114,7 @@ class MonthlyReportBuilder {
                     name,
                     month,
                     zone,
-                    complete,
+                    complete, year,
                     new Line<>(name, now.total(), before.total()),
                     lines(countries, now.markets(), before.markets(), Scans.NONE, BY_CHECKS),
                     lines(productRepository.namesById(), now.products(), before.products(), Scans.NONE, BY_CHECKS),

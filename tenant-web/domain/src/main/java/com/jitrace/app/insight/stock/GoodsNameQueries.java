@@ -181,14 +181,23 @@ public class GoodsNameQueries {
         return batches.computeIfAbsent(List.of(text, product), asked -> among(query));
     }
 
+    /** The batches of a product of one of the brands for which it works. */
+    public List<String> batchesOfOtherBrands(String product) {
+        return inOtherBrands(Sql.of("SELECT b.ref FROM ?", orders("", product)));
+    }
+
+    private List<String> inOtherBrands(Sql refs) {
+        return own().stream()
+                .filter(party -> !party.tenant().equals(user.required().organisation()))
+                .flatMap(party -> databases.readOnly(party.tenant(), () -> refs.texts(session)).stream())
+                .toList();
+    }
+
     private Sql among(Sql refs) {
         OrganisationId self = user.required().organisation();
         List<String> own = databases.readOnly(
                 self, () -> Sql.of("? LIMIT ?", refs, NAMED_BATCHES_MAX).texts(session));
-        List<String> others = own().stream()
-                .filter(party -> !party.tenant().equals(self))
-                .flatMap(party -> databases.readOnly(party.tenant(), () -> refs.texts(session)).stream())
-                .toList();
+        List<String> others = inOtherBrands(refs);
         return own.size() < NAMED_BATCHES_MAX
                 ? Sql.of(
                         "ref IN (?)",

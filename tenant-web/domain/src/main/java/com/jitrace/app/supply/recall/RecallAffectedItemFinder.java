@@ -1,5 +1,8 @@
 package com.jitrace.app.supply.recall;
 
+import java.util.TreeMap;
+import com.jitrace.app.sync.readmodel.OpenedItem;
+import java.util.NavigableMap;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -38,6 +41,7 @@ final class RecallAffectedItemFinder {
     /** The effect of a recall with these scopes, which do not overlap; empty without any, or when the chain lacks the goods of one. */
     Optional<RecallImpact> of(List<RecallScope> scopes) {
         RecallImpact effect = RecallImpact.NOTHING;
+        Map<String, NavigableMap<Integer, OpenedItem>> opened = new HashMap<>();
         for (RecallScope scope : scopes) {
             Optional<List<Span>> spans = spans(scope);
             if (spans.isEmpty()) {
@@ -45,11 +49,17 @@ final class RecallAffectedItemFinder {
             }
             for (Span span : spans.get()) {
                 for (ItemStateRun run : readModelQueries.runs(span.ref(), span.first(), span.last())) {
-                    effect = effect.and(run, span.first(), span.last());
+                    effect = effect.and(run, span.first(), span.last(), opened.computeIfAbsent(span.ref(), this::openedByIndex));
                 }
             }
         }
         return scopes.isEmpty() ? Optional.empty() : Optional.of(effect);
+    }
+
+    private NavigableMap<Integer, OpenedItem> openedByIndex(String ref) {
+        NavigableMap<Integer, OpenedItem> byIndex = new TreeMap<>();
+        readModelQueries.openedItems(ref).forEach(item -> byIndex.put(item.itemIndex(), item));
+        return byIndex;
     }
 
     Optional<RecallImpact> of(RecallScope scope) {

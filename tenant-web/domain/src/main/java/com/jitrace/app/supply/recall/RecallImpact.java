@@ -1,7 +1,9 @@
 package com.jitrace.app.supply.recall;
 
-import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.OpenedItem;
+import java.util.NavigableMap;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.ItemState;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,7 +19,7 @@ import java.util.stream.Collectors;
  * @param cancelled of them: cancelled or destroyed
  * @param held unsold items by the party id of their holder
  * @param shipped the items on the way by their sender and addressee
- * @param sold sold items by ISO 3166-2 region; "" where none was recorded
+ * @param sold sold or opened items by ISO 3166-2 region; "" where none was recorded
  */
 public record RecallImpact(
         long items,
@@ -78,10 +80,26 @@ public record RecallImpact(
                 items, notReleased, onTheWay, builtIn, cancelled, left, shipped, plus(sold, region, moved));
     }
 
-    /** Adds the items {@code first} to {@code last} of a run. */
-    RecallImpact and(ItemStateRun run, int first, int last) {
-        long count = Math.min(run.last(), last) - Math.max(run.first(), first) + 1L;
-        ItemState state = run.state();
+    /**
+     * Adds the items {@code first} to {@code last} of a run. An opened item is with a buyer, so it counts as sold.
+     *
+     * @param opened those of its batch, by their index
+     */
+    RecallImpact and(ItemStateRun run, int first, int last, NavigableMap<Integer, OpenedItem> opened) {
+        int from = Math.max(run.first(), first);
+        int to = Math.min(run.last(), last);
+        long rest = to - from + 1L;
+        RecallImpact all = this;
+        if (run.state().status().equals(ItemState.RELEASED)) {
+            for (OpenedItem item : opened.subMap(from, true, to, true).values()) {
+                all = all.and(run.state().soldIn(item.place()), 1);
+                rest--;
+            }
+        }
+        return rest > 0 ? all.and(run.state(), rest) : all;
+    }
+
+    private RecallImpact and(ItemState state, long count) {
         return switch (state.status()) {
             case ItemState.ISSUED ->
                 new RecallImpact(items + count, notReleased + count, onTheWay, builtIn, cancelled, held, shipped, sold);

@@ -34,6 +34,8 @@ final class BlockChanges {
     private final ItemEventRepository itemEventRepository;
     private final UnitRepository unitRepository;
     private final GoodsSumProjector sums;
+    private final GoodsFlowProjector book;
+    private final NotesForLaterEntries notes = new NotesForLaterEntries();
     private final List<ItemJourneyStep> steps = new ArrayList<>();
     private final Map<String, Boolean> ownBatches = new HashMap<>();
     private final Map<String, Optional<CertifiedRecall>> unitRecalls = new HashMap<>();
@@ -52,6 +54,7 @@ final class BlockChanges {
         this.projectionRepository = projectionRepository;
         this.sums = new GoodsSumProjector(projectionRepository, shipmentRepository, batchLotAndProductQueries);
         this.batchLotAndProductQueries = batchLotAndProductQueries;
+        this.book = new GoodsFlowProjector(projectionRepository);
         this.itemEventRepository = itemEventRepository;
         this.unitRepository = unitRepository;
 
@@ -66,6 +69,14 @@ final class BlockChanges {
 
     GoodsSumProjector sums() {
         return sums;
+    }
+
+    GoodsFlowProjector book() {
+        return book;
+    }
+
+    NotesForLaterEntries notes() {
+        return notes;
     }
 
     void add(ItemJourneyStep step) {

@@ -102,7 +102,7 @@ final class BlockProjector {
             next += writeFrom(next, events);
         }
         rows.flush();
-        rows.sums().write(block.time());
+        rows.sums().write(block.time(), rows.book());
         ReadModelCursor cursor = readModelQueries.cursor();
         cursor.moveTo(block.height(), block.time());
         if (rows.hasCopiedRecall()
@@ -167,7 +167,7 @@ final class BlockProjector {
                         .write(building);
             case CountedPartsStatement stock ->
                 new UncodedStockProjector(projectionRepository, partQueries, slice, journal).write(stock);
-            case OwnershipStatement ownership -> new OwnershipProjector(journal).write(ownership);
+            case OwnershipStatement ownership -> new OwnershipProjector(readModelQueries, journal).write(ownership);
             case RecallOrLiftStatement recalling -> writeRecalling(recalling, journal);
             case EquivocationStatement evidence -> readFromTheChainOnly();
         }
@@ -353,8 +353,7 @@ final class BlockProjector {
                     .changed(
                             issue.batch(),
                             new ItemStateRun(0, issue.count() - 1, ItemState.UNTOLD),
-                            ItemState.UNTOLD.withStatus(ItemState.ISSUED),
-                            block.time());
+                            ItemState.UNTOLD.withStatus(ItemState.ISSUED), 0);
         }
     }
 

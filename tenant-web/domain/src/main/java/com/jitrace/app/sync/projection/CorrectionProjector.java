@@ -32,6 +32,7 @@ final class CorrectionProjector {
                 .stream()
                 .filter(event -> event.viaUnit().isEmpty() && event.ref().equals(ref))
                 .toList();
+        journal.book().corrects(corrected);
         List<ItemStateRun.Span> rest = new ArrayList<>(List.of(span));
         for (ItemJourneyStep event : corrected) {
             for (ItemStateRun.Span untouched : untouchedSince(event, span)) {
@@ -49,9 +50,9 @@ final class CorrectionProjector {
                 .findFirst();
         journal.unit(step, unit);
         corrected.ifPresent(event -> unit.heldAs(event.prior()));
-        List<ItemJourneyStep> steps = corrected.isEmpty()
-                ? List.of()
-                : readModelQueries.stepsOf(correct.entry().toString());
+        List<ItemJourneyStep> named = readModelQueries.stepsOf(correct.entry().toString());
+        journal.book().corrects(named);
+        List<ItemJourneyStep> steps = corrected.isEmpty() ? List.of() : named;
         journal.contents(unit.id()).forEach(row -> {
             for (ItemStateRun run : ItemStateRun.within(
                     List.of(row.run()), row.run().first(), row.run().last())) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.projection;
 
+import java.util.stream.Stream;
 import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -11,19 +12,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Collects how one block changes the sums of goods and sales, and writes each changed row once. */
+/** Collects how one block changes the sums of goods, and writes each changed row once. */
 final class GoodsSumProjector {
-    private record SaleDay(long epochDay, GoodsSumKey sold) {}
-
     /** What the block did to one group. */
     private static final class Flow {
         private int joined;
         private int left;
+        private int opened;
         private boolean arrived;
     }
 
     private final Map<GoodsSumKey, Flow> flows = new LinkedHashMap<>();
-    private final Map<SaleDay, Integer> sales = new LinkedHashMap<>();
 
     private final ProjectionRepository projectionRepository;
     private final ShipmentRepository shipmentRepository;
@@ -38,8 +37,8 @@ final class GoodsSumProjector {
         this.batchLotAndProductQueries = batchLotAndProductQueries;
     }
 
-    /** @param at when it happened, milliseconds since 1970, UTC */
-    void changed(String ref, ItemStateRun before, ItemState after, long at) {
+    /** @param opened how many of the items are opened */
+    void changed(String ref, ItemStateRun before, ItemState after, int opened) {
         GoodsSumKey from = GoodsSumKey.of(ref, before.state());
         GoodsSumKey to = GoodsSumKey.of(ref, after);
         if (from.equals(to)) {
@@ -48,22 +47,23 @@ final class GoodsSumProjector {
         Flow source = flows.computeIfAbsent(from, group -> new Flow());
         source.left += before.count();
         source.arrived |= to.custodian().equals(from.addressee());
-        flows.computeIfAbsent(to, group -> new Flow()).joined += before.count();
-        long day = Duration.ofMillis(at).toDays();
-        if (to.status().equals(ItemState.SOLD) && !from.status().equals(ItemState.SOLD)) {
-            sales.merge(new SaleDay(day, to), before.count(), Integer::sum);
-        } else if (from.status().equals(ItemState.SOLD) && to.status().equals(ItemState.RELEASED)) {
-            sales.merge(new SaleDay(day, from), -before.count(), Integer::sum);
-        }
+        source.opened -= opened;
+        Flow target = flows.computeIfAbsent(to, group -> new Flow());
+        target.joined += before.count();
+        target.opened += opened;
+    }
+
+    /** @param items 1 for an item that was opened, -1 if that is taken back */
+    void opened(String ref, ItemState state, int items) {
+        flows.computeIfAbsent(GoodsSumKey.of(ref, state), group -> new Flow()).opened += items;
     }
 
     /** Call it after the session was flushed. */
-    void write(long blockTime) {
+    void write(long blockTime, GoodsFlowProjector book) {
         flows.keySet().removeIf(group -> group.status().isEmpty());
-        Map<String, String> products = batchLotAndProductQueries.productsByRef(
-                flows.keySet().stream().map(GoodsSumKey::ref).collect(Collectors.toSet()));
+        Map<String, String> products = batchLotAndProductQueries.productsByRef(Stream.concat(flows.keySet().stream().map(GoodsSumKey::ref), book.refs().stream()).collect(Collectors.toSet()));
         writeHoldings(products, blockTime);
-        writeSales(products);
+        book.write(products);
         flows.forEach((group, flow) -> {
             if (group.isOnTheWay()) {
 
@@ -86,6 +86,7 @@ final class GoodsSumProjector {
                     group.status(),
                     products.getOrDefault(group.ref(), ""),
                     flow.joined - flow.left,
+ flow.opened,
                     flow.joined > 0 ? blockTime : 0));
             if (flow.left > 0) {
                 emptied.add(group);
@@ -93,17 +94,5 @@ final class GoodsSumProjector {
         });
         projectionRepository.addHoldings(rows);
         projectionRepository.deleteEmptyHoldings(emptied);
-    }
-
-    private void writeSales(Map<String, String> products) {
-        List<List<?>> rows = new ArrayList<>();
-        sales.forEach((sale, items) -> rows.add(List.of(
-                sale.epochDay(),
-                sale.sold().ref(),
-                sale.sold().custodian(),
-                sale.sold().place(),
-                products.getOrDefault(sale.sold().ref(), ""),
-                items)));
-        projectionRepository.addSales(rows);
     }
 }

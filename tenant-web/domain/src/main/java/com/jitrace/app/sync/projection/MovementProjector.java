@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.projection;
 
+import java.util.Optional;
+import com.jitrace.chain.entry.EventPlace;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -54,6 +56,9 @@ final class MovementProjector {
             } else {
                 journal.items(step, "", items.batch(), spans, state -> after(movement, step, state));
             }
+            if (movement instanceof ObserveStatement observation) {
+                journal.book().observed(observation, items);
+            }
         }
     }
 
@@ -78,6 +83,25 @@ final class MovementProjector {
 
     /** The state after a movement. The validators have checked it already. A movement that names a packed item takes it out of its unit. */
     private ItemState after(MovementStatement movement, StatementProjector.Step step, ItemState state) {
+        return soldForUs(state).orElseGet(() -> asOnChain(movement, step, state));
+    }
+
+    /** Of a sale that the brand records for it, a partner gets only the order and the receipt. Its read model has the sale in their place. */
+    private Optional<ItemState> soldForUs(ItemState state) {
+        String holder = state.custody().holder();
+        if (journal.isOwn(journal.line().author()) || !journal.isOwn(holder)) {
+            return Optional.empty();
+        } else if (StepOnBehalf.isReceiptBeforeSale(journal.line())) {
+            return Optional.of(state);
+        }
+        return StepOnBehalf.begunBy(journal.line())
+                .flatMap(StepOnBehalf::sale)
+                .map(sale -> state.withCustodian(holder)
+                        .withAddressee("")
+                        .soldIn(sale.details().place().map(EventPlace::region).orElse("")));
+    }
+
+    private ItemState asOnChain(MovementStatement movement, StatementProjector.Step step, ItemState state) {
         String author = journal.line().author();
         return switch (movement) {
             case ReleaseStatement release ->
@@ -93,7 +117,7 @@ final class MovementProjector {
                         .withAddressee(ship.to())
                         .withUnit("");
             case ReceiveStatement receive -> released(state, author, step).withAddressee("");
-            case SellStatement sell -> state.withCustodian(author).soldIn(step.region());
+            case SellStatement sell -> state.withCustodian(journal.book().seller()).soldIn(step.region());
             case ReturnStatement back ->
                 released(state, author, step).withRegion("").withAddressee("");
             case CancelStatement cancel ->

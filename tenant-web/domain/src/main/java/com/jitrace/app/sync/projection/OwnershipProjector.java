@@ -1,5 +1,8 @@
 package com.jitrace.app.sync.projection;
 
+import java.util.stream.Stream;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import java.util.Optional;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.routing.EntryPosition;
@@ -18,9 +21,11 @@ import java.util.List;
 
 /** Writes entries about an item's owner. A claim counts as a sale if no shop recorded one, until it is voided. */
 final class OwnershipProjector {
+    private final ReadModelQueries readModelQueries;
     private final StatementProjector journal;
 
-    OwnershipProjector(StatementProjector journal) {
+    OwnershipProjector(ReadModelQueries readModelQueries, StatementProjector journal) {
+        this.readModelQueries = readModelQueries;
         this.journal = journal;
     }
 
@@ -47,20 +52,34 @@ final class OwnershipProjector {
 
     private ItemState after(OwnershipStatement ownership, ItemState state) {
         if (ownership instanceof DisputeStatement step && step.kind() == DisputeStatement.Kind.VOID) {
-            return state.withStatus(ItemState.RELEASED).withRegion("");
+            return state.withStatus(ItemState.RELEASED).withRegion("").withCustodian(custodianOnChain(ownership.item()).orElse(state.custodian()));
         }
         return ownership instanceof OwnerClaimStatement && !state.status().equals(ItemState.SOLD)
-                ? bought(state)
+                ? bought(state, ownership.item())
                 : state;
     }
 
-    private ItemState bought(ItemState state) {
+    /** The chain keeps a sold item with the author of its sale, or with its last sender, where the read model has its seller. */
+    private Optional<String> custodianOnChain(ItemReference item) {
+        return readModelQueries.journey(item.batch(), item.index()).reversed().stream()
+                .filter(step -> !step.prior().status().equals(ItemState.SOLD))
+                .flatMap(step -> switch (step.act()) {
+                    case "sell" -> Stream.of(step.author());
+                    case "claim" -> Stream.of(step.prior().custodian());
+                    default -> Stream.<String>empty();
+                })
+                .findFirst();
+    }
+
+    /** A dealer that records no receipts has sold the item all the same. A partner keeps the sender, to which the chain sends later entries. */
+    private ItemState bought(ItemState state, ItemReference item) {
+        String seller = journal.book().isOwnBatch(item.batch()) ? state.custody().holder() : state.custodian();
         EntryPosition line = journal.line();
         String region =
                 line.place() > 0 && line.batch().statements().get(line.place() - 1) instanceof ObserveStatement purchase
                         ? purchase.details().place().map(EventPlace::region).orElse("")
                         : "";
-        return state.withStatus(ItemState.SOLD)
+        return state.withStatus(ItemState.SOLD).withCustodian(seller)
                 .withRegion(region)
                 .withAddressee("")
                 .withUnit("");

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.sync.readmodel.OpenedItem;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
@@ -217,9 +218,9 @@ public class ProjectionRepository {
     void addHoldings(List<List<?>> rows) {
         Sql.insert(
                 session,
-                "INSERT INTO rm_holding (ref, custodian, addressee, place, status, product_id, items, since)",
+                "INSERT INTO rm_holding (ref, custodian, addressee, place, status, product_id, items, opened, since)",
                 rows,
-                " ON DUPLICATE KEY UPDATE items = items + VALUES(items), since = GREATEST(since, VALUES(since))");
+                " ON DUPLICATE KEY UPDATE items = items + VALUES(items), opened = opened + VALUES(opened), since = GREATEST(since, VALUES(since))");
     }
 
     void deleteEmptyHoldings(List<GoodsSumKey> groups) {
@@ -231,10 +232,27 @@ public class ProjectionRepository {
                         .toList());
     }
 
-    void addSales(List<List<?>> rows) {
+    boolean hasOpened() {
+        return Sql.of("SELECT EXISTS (SELECT 1 FROM rm_opened)").number(session) > 0;
+    }
+
+    List<OpenedItem> opened(String ref, int first, int last) {
+        return ItemQueries.opened(ref, first, last).list(session, OpenedItem.class);
+    }
+
+    void deleteOpened(List<OpenedItem> items) {
+        Sql.delete(session, "rm_opened", items.stream().map(item -> Sql.of("ref = ? AND item_index = ?", item.ref(), item.itemIndex())).toList());
+    }
+
+    void insertOpened(List<OpenedItem> items) {
+        Sql.insert(session, "INSERT INTO rm_opened (ref, item_index, opened_at, place, party, sold, sale_region)",
+                items.stream().map(item -> List.of(item.ref(), item.itemIndex(), item.openedAt(), item.place(), item.party(), item.sold(), item.saleRegion())).toList(), "");
+    }
+
+    void addFlows(List<List<?>> rows) {
         Sql.insert(
                 session,
-                "INSERT INTO rm_sale (epoch_day, ref, custodian, place, product_id, items)",
+                "INSERT INTO rm_flow (quarter_hour, ref, source, target, place, product_id, items)",
                 rows,
                 " ON DUPLICATE KEY UPDATE items = items + VALUES(items)");
     }

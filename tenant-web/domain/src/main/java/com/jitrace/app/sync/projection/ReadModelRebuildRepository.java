@@ -7,7 +7,7 @@ import org.hibernate.Session;
 
 /** Reads and writes the table {@code read_model_rebuild} in the open database. */
 @Dependent
-class ReadModelRebuildRepository {
+public class ReadModelRebuildRepository {
     private static final Sql REQUESTED = Sql.of("SELECT MAX(version) FROM read_model_rebuild");
 
     private final Session session;
@@ -17,7 +17,8 @@ class ReadModelRebuildRepository {
         this.session = session;
     }
 
-    boolean isRequested() {
+    /** Whether a migration has left sums that the next rebuild completes. */
+    public boolean isRequested() {
         return REQUESTED.number(session) > 0;
     }
 

@@ -48,6 +48,7 @@ final class StatementProjector {
     private final ProjectionRepository projectionRepository;
     private final UnitRepository unitRepository;
     private final VisibleEntryCollector seen = new VisibleEntryCollector();
+    private final StatementBookkeeper book;
     private int part;
     private int flags;
 
@@ -63,6 +64,7 @@ final class StatementProjector {
 
         this.slice = slice;
         this.line = line;
+        this.book = new StatementBookkeeper(rows, slice, line);
     }
 
     EntryPosition line() {
@@ -75,6 +77,10 @@ final class StatementProjector {
 
     boolean isOwn(String party) {
         return slice.own().contains(party);
+    }
+
+    StatementBookkeeper book() {
+        return book;
     }
 
     UnitRepository units() {
@@ -98,10 +104,9 @@ final class StatementProjector {
                     copyRecallFromUnit(ref, run);
                 }
                 if (all || slice.holds(run.state())) {
-                    ItemJourneyStep event = event(step, via, ref, run);
-                    rows.add(event);
+                    rows.add(event(step, via, ref, run));
                     seen.items(ref, run);
-                    rows.sums().changed(ref, run, next, event.happenedAt());
+                    book.changed(ref, run, next);
                 }
             }
             rows.runs()

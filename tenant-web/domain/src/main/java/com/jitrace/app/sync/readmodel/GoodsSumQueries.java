@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import java.util.HashMap;
+import java.util.Collection;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -7,14 +9,14 @@ import java.util.List;
 import java.util.Map;
 import org.hibernate.Session;
 
-/** Reads the sums of goods: what each party holds or expects, and what was sold on each day. */
+/** Reads the sums of goods: what each party holds or expects, and what went from one to another. */
 @Dependent
 public class GoodsSumQueries {
     /** The table that a cached query over {@link #followedBy} depends on. */
     public static final String HOLDINGS_TABLE = "rm_holding";
 
-    /** The same for {@link #salesFollowedBy}. */
-    public static final String SALES_TABLE = "rm_sale";
+    /** The same for {@link #flowsFollowedBy}. */
+    public static final String FLOWS_TABLE = "rm_flow";
 
     /** Which items of a product count. */
     public enum Counted {
@@ -35,11 +37,11 @@ public class GoodsSumQueries {
 
     /**
      * The groups of goods that an organisation follows: its own products anywhere, and others' only while it has or expects them. The rows are
-     * {@code ref, custodian, addressee, place, status, product_id, items, since, due, usual_millis}; only its own goods name their product.
+     * {@code ref, custodian, addressee, place, status, product_id, items, opened, since, due, usual_millis}; only its own goods name their product.
      */
     public static Sql followedBy(List<String> ownParties) {
         return Sql.of(
-                "SELECT ref, custodian, addressee, place, status, product_id, items, since, due, usual_millis FROM rm_holding WHERE ?",
+                "SELECT ref, custodian, addressee, place, status, product_id, items, opened, since, due, usual_millis FROM rm_holding WHERE ?",
                 isFollowedBy(ownParties));
     }
 
@@ -48,11 +50,26 @@ public class GoodsSumQueries {
         return Sql.of("(product_id <> '' OR custodian IN (?) OR addressee IN (?))", ownParties, ownParties);
     }
 
-    /** The rows {@code epoch_day, ref, custodian, place, product_id, items} of the sales of an organisation's own products, and of its own sales. */
-    public static Sql salesFollowedBy(List<String> ownParties) {
-        return Sql.of(
-                "SELECT epoch_day, ref, custodian, place, product_id, items FROM rm_sale WHERE product_id <> '' OR custodian IN (?)",
-                ownParties);
+    /**
+     * The rows {@code quarter_hour, ref, source, target, place, product_id, items} of the flows of an organisation's own products, and of its own
+     * sales. Source and target are parties or {@link FlowAccount}s.
+     */
+    public static Sql flowsFollowedBy(List<String> ownParties) {
+        return Sql.of("SELECT quarter_hour, ref, source, target, place, product_id, items FROM rm_flow WHERE product_id <> '' OR source IN (?)", ownParties);
+    }
+
+    /** The parties that have released a brand's goods: itself, its contract manufacturers and its suppliers. */
+    public List<String> makers() {
+        return Sql.of("SELECT DISTINCT target FROM rm_flow WHERE source = ?", FlowAccount.MADE).texts(session);
+    }
+
+    /** For each of these parties, the region in which it has received or sold the most items. */
+    public Map<String, String> mainPlaces(Collection<String> parties) {
+        Map<String, String> places = new HashMap<>();
+        Sql.of("SELECT custodian, place FROM rm_holding WHERE addressee = '' AND custodian IN (?) AND place <> '' GROUP BY 1, 2 ORDER BY SUM(items) DESC, 2", parties)
+                .list(session, row -> Map.entry(row.getString("custodian"), row.getString("place")))
+                .forEach(one -> places.putIfAbsent(one.getKey(), one.getValue()));
+        return places;
     }
 
     /** The rows {@code product_id, total} of all products, read in one pass. */

@@ -7,24 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** The recorded steps of items: by item, by place in the log, and summed by period. */
+/** The recorded steps of items: by item, and by place in the log. */
 @Dependent
 public class ItemHistoryQueries {
-    private static final String MOVED_ITEMS = """
-            SELECT INTERVAL(block_time, ?) AS period_number, kind, CASE kind WHEN 'release' THEN product_id WHEN 'sell' THEN holder WHEN 'back' THEN had ELSE receiver END AS moved_subject,
-              IF(kind IN ('receive', 'sell'), place, '') AS moved_place, holder = brand AND NOT again AS by_brand, SUM(items) AS moved_items
-            FROM (SELECT e.block_time, b.product_id, b.brand, e.act = 'ship' AND e.prior_addressee <> '' AS again,
-                    IF(e.act = 'sell' AND e.author = b.brand, SELLER, e.prior_custodian) AS holder,
-                CASE WHEN e.from_party <> '' AND e.to_party = b.brand AND NOT EXISTS (SELECT 1 FROM rm_event s WHERE s.leaf_index = e.leaf_index + 2
-                AND s.act = 'sell' AND s.author = e.author AND s.ref = e.ref AND s.captured_at = e.captured_at) THEN 'back'
-                WHEN e.act <> 'correct' THEN e.act WHEN e.prior_addressee <> '' THEN 'ship' WHEN e.prior_status = 'sold' THEN 'sell' END AS kind,
-                IF(e.act = 'ship', e.to_party, e.prior_addressee) AS receiver, IF(e.prior_addressee = '', e.prior_custodian, e.prior_addressee) AS had,
-                IF(e.act = 'correct', LEFT(e.prior_region, 2), e.country) AS place,
-                IF(e.act = 'correct', -1, 1) * (e.last_index - e.first_index + 1) AS items
-              FROM rm_event e JOIN rm_batch b ON b.ref = e.ref
-              WHERE e.leaf_index >= ? AND e.block_time < ? AND e.act IN ('release', 'ship', 'receive', 'sell', 'correct')) moved
-            WHERE kind IN ('release', 'sell', 'back') OR kind IS NOT NULL AND receiver NOT IN (holder, brand) GROUP BY 1, 2, 3, 4, 5""".replace("SELLER", ReturnByNonSellerQueries.SELLER);
-
     /**
      * @param at when it was captured, or else recorded; milliseconds since 1970
      * @param toParty the receiver, or ""
@@ -56,24 +41,6 @@ public class ItemHistoryQueries {
             }
         }
         return low;
-    }
-
-    /** @param bounds the start of each period and the end of the last, in milliseconds since 1970 */
-    public List<MovedItemCounts> movedBetween(List<Long> bounds) {
-        return Sql.of(
-                        MOVED_ITEMS,
-                        bounds,
-                        itemEventRepository.before(bounds.getFirst()).leafIndex(),
-                        bounds.getLast())
-                .list(
-                        session,
-                        row -> new MovedItemCounts(
-                                row.getInt("period_number"),
-                                row.getString("kind"),
-                                row.getString("moved_subject"),
-                                row.getString("moved_place"),
-                                row.getBoolean("by_brand"),
-                                row.getLong("moved_items")));
     }
 
     /** The number of entries about items that were recorded from one time until before another. */

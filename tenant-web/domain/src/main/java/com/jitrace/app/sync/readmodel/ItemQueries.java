@@ -29,6 +29,11 @@ public class ItemQueries {
                 group.status());
     }
 
+    /** The rows of the {@link OpenedItem}s among some items of a batch. */
+    public static Sql opened(String ref, int first, int last) {
+        return Sql.of("SELECT ref, item_index, opened_at, place, party, sold, sale_region FROM rm_opened WHERE ref = ? AND item_index BETWEEN ? AND ?", ref, first, last);
+    }
+
     public List<ItemStateRun.Span> itemsInLot(String ref, String lotId) {
         return Sql.of("SELECT first_index, last_index FROM rm_run WHERE ref = ? AND lot = ?", ref, lotId)
                 .list(session, row -> new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index")));

@@ -12,7 +12,7 @@ public record ItemState(String status, Custody custody, String region, String un
     /**
      * Who holds the item, and where.
      *
-     * @param custodian party id, or ""
+     * @param custodian party id, or ""; of a sold item its seller, also where the brand has recorded the sale for it
      * @param addressee party id to which it was shipped and which has not received it yet, or ""
      * @param place ISO 3166-2 region where it was last received or released, or ""
      */

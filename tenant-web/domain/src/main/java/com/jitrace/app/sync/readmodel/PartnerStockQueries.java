@@ -41,7 +41,7 @@ public class PartnerStockQueries {
                 WHERE h.addressee = ? AND ? IN ('', h.ref)""", party, ref);
     }
 
-    /** The number of items by the party that has or expects them. */
+    /** The number of items that are neither sold nor opened, by the party that has or expects them. */
     public Map<String, Long> itemsByHolder() {
         return itemsByHolder(Sql.of("TRUE"));
     }
@@ -53,7 +53,7 @@ public class PartnerStockQueries {
 
     private Map<String, Long> itemsByHolder(Sql condition) {
         return Sql.of(
-                        "SELECT IF(addressee = '', custodian, addressee), SUM(items) FROM rm_holding WHERE status = 'released' AND (?) GROUP BY 1",
+                        "SELECT IF(addressee = '', custodian, addressee), SUM(items - opened) FROM rm_holding WHERE status = 'released' AND (?) GROUP BY 1",
                         condition)
                 .sums(session);
     }

@@ -345,6 +345,10 @@ public class ReadModelQueries {
                 .list();
     }
 
+    public List<OpenedItem> openedItems(String ref) {
+        return ItemQueries.opened(ref, 0, Integer.MAX_VALUE).list(session, OpenedItem.class);
+    }
+
     /** The items of a step's batch that entries have named since, up to an index of the log. A correction of the step does not restore these. */
     public List<ItemStateRun.Span> touchedSince(ItemJourneyStep step, long beforeLeaf) {
         Stream<ItemStateRun.Span> moved = stepsAfter(step.ref(), step.leafIndex()).stream()

@@ -15,11 +15,11 @@ public class ReturnByNonSellerQueries {
               WHERE t.leaf_index = e.leaf_index - 2 AND t.from_party <> '' AND t.to_party = e.author AND t.captured_at = e.captured_at
                 AND t.ref = e.ref LIMIT 1), e.prior_custodian)""";
 
-    /** The return {@code r} is not the seller's. The chain has the brand as the seller of a sale that it recorded for a dealer. */
+    /** The return {@code r} is neither the seller's, nor that of the brand that recorded the sale or had sent the item to a silent dealer. */
     private static final String FOREIGN = """
-            r.prior_custodian <> r.author AND NOT EXISTS (SELECT 1 FROM rm_event e WHERE e.ref = r.ref AND e.act = 'sell'
-              AND e.author = r.prior_custodian AND e.first_index <= r.last_index AND e.last_index >= r.first_index
-              AND e.leaf_index < r.leaf_index AND SELLER = r.author)""".replace("SELLER", SELLER);
+            r.prior_custodian <> r.author AND NOT EXISTS (SELECT 1 FROM rm_event e JOIN rm_batch b ON b.ref = e.ref WHERE e.ref = r.ref
+              AND e.act IN ('sell', 'claim') AND e.first_index <= r.last_index AND e.last_index >= r.first_index
+              AND e.leaf_index < r.leaf_index AND e.prior_custodian = r.author AND b.brand = r.author)""";
 
     private final Session session;
 

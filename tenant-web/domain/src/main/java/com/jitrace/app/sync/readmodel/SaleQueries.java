@@ -30,8 +30,6 @@ public class SaleQueries {
             String region,
             String opening) {}
 
-    record SaleStep(boolean sold, int firstIndex, int lastIndex) {}
-
     private final Session session;
 
     @Inject
@@ -52,18 +50,6 @@ public class SaleQueries {
                         page -> !page.isEmpty(),
                         page -> page.size() < PAGE_ROWS ? List.of() : page(before(wanted, page.getLast())))
                 .flatMap(List::stream);
-    }
-
-    /** The indexes of the batch's items whose sale was recorded and not corrected. */
-    public BitSet recordedIn(String ref) {
-        BitSet sold = new BitSet();
-        Sql.of(
-                        "SELECT act = 'sell' AS sold, first_index, last_index FROM rm_event"
-                                + " WHERE ref = ? AND (act = 'sell' OR act = 'correct' AND prior_status = 'sold') ORDER BY leaf_index",
-                        ref)
-                .list(session, SaleStep.class)
-                .forEach(step -> sold.set(step.firstIndex(), step.lastIndex() + 1, step.sold()));
-        return sold;
     }
 
     private static Sql before(Sql wanted, Sale last) {

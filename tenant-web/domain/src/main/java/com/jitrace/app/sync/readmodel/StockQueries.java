@@ -126,12 +126,4 @@ public class StockQueries {
         return Sql.of("SELECT SUM(items) FROM rm_holding WHERE product_id <> '' AND status IN ('released', 'sold')")
                 .number(session);
     }
-
-    /** The product's id by the ref of each of a brand's own batches. */
-    public Map<String, String> productsByBatch() {
-        return productsOfBatches()
-                .list(session, row -> Map.entry(row.getString("ref"), row.getString("product_id")))
-                .stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-    }
 }

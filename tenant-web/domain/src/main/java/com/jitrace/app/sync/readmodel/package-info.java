@@ -24,7 +24,7 @@
  *       knows that it is nevertheless up to date.
  *   <li><strong>Units</strong>: a pallet is packed before its recipient is known. The router therefore stores a
  *       packing list with each shipment of a unit, from which the recipient's read model gets the contents.
- *   <li><strong>Totals</strong>: {@code rm_holding}, {@code rm_shipment} and {@code rm_sale} are updated with each
+ *   <li><strong>Totals</strong>: {@code rm_holding}, {@code rm_shipment}, {@code rm_flow} and {@code rm_opened} are updated with each
  *       block, because grouping millions of runs for a page is too slow. The digest excludes them, because totals
  *       computed by a migration lack earlier transit times.
  *   <li><strong>Parts</strong>: {@code rm_part} records which parts are built into which item, one row per run and

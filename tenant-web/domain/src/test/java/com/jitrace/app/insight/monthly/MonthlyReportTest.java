@@ -1,5 +1,10 @@
 package com.jitrace.app.insight.monthly;
 
+import com.jitrace.app.goods.catalogue.Price;
+import com.jitrace.app.insight.numbers.Measures;
+import com.jitrace.app.insight.numbers.Measure;
+import java.util.stream.Collectors;
+import com.jitrace.app.insight.numbers.BusinessSummary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -163,12 +168,13 @@ class MonthlyReportTest {
                         new Line<>("France", new Scans(3, 2, 10), new Scans(1, 1, 0)),
                         new Line<>("Place unknown", new Scans(1, 1, 0), Scans.NONE),
                         new Line<>("Germany", new Scans(0, 0, 30), Scans.NONE));
-        assertThat(report.products()).containsExactly(new Line<>("Monthly", new Scans(4, 3, 60), new Scans(1, 1, 0)));
+        assertThat(report.products()).containsExactly(new Line<>("Monthly", new Scans(4, 3, 40), new Scans(1, 1, 0)));
         assertThat(report.partners())
-                .containsExactly(new Line<>(CHANNEL.shop().name(), new PartnerTrade(30, 4, 2), PartnerTrade.NONE));
+.containsExactly(new Line<>(CHANNEL.shop().name(), new PartnerTrade(new Measures(Map.of(Measure.SHIPPED, 30L, Measure.SHIPPED_WITHOUT_PRICE, 30L, Measure.SOLD, 4L)), 2), PartnerTrade.NONE));
+        assertThat(report.year().total().netShipped()).as("the base of the one scan rate").isEqualTo(40);
         assertThat(report.cases())
                 .contains(new Line<>("Open at the end of the month", 1L, 0L), new Line<>("Closed: Confirmed", 1L, 0L));
-        assertThat(report.summary(ENGLISH)).isEqualTo("Checks: 4 (1). Scan rate: 5% (–). New cases: 2 (0).");
+        assertThat(report.summary(ENGLISH)).isEqualTo("Checks: 4 (1). Scan rate: 7.5% (–). New cases: 2 (0).");
         assertThatThrownBy(() -> read(Role.CLERK, ENGLISH)).isInstanceOf(AccessDeniedException.class);
     }
 
@@ -202,10 +208,12 @@ class MonthlyReportTest {
     }
 
     @Test
-    void theReportOfALargeBrandFitsTwoPages() throws IOException {
+    void theReportOfALargeBrandFitsThreePages() throws IOException {
         String name = "Crème de nuit 夜间修护面霜 ".repeat(5);
         Scans many = new Scans(98_765_432, 87_654_321, 900_000_000);
-        PartnerTrade trade = new PartnerTrade(98_765_432, 87_654_321, 1_000);
+        PartnerTrade trade = new PartnerTrade(new Measures(Stream.of(Measure.values()).collect(Collectors.toMap(measure -> measure, measure -> measure == Measure.SHIPPED ? 98_765_432_100L : 7_654_321L))), 1_000);
+        List<BusinessSummary.Dealer> dealers = Collections.nCopies(3, new BusinessSummary.Dealer("", name, trade.measures()));
+        BusinessSummary year = new BusinessSummary(trade.measures(), Collections.nCopies(12, new BusinessSummary.Month(MONTH, trade.measures())), dealers, dealers, Price.currency("CNY"), true);
         List<Line<Scans>> lines = Collections.nCopies(300, new Line<>(name, many, many));
         MonthlyReport.PlaceScans place = new MonthlyReport.PlaceScans(98_765_432, 87_654_321, 7_654_321);
         List<Line<MonthlyReport.PlaceScans>> places = Collections.nCopies(300, new Line<>(name, place, place));
@@ -215,8 +223,7 @@ class MonthlyReportTest {
                     name,
                     MONTH,
                     SHANGHAI,
-                    true,
-                    lines.getFirst(),
+true, year,                    lines.getFirst(),
                     lines,
                     lines,
                     Collections.nCopies(50, new Line<>(name, trade, trade)),
@@ -226,10 +233,10 @@ class MonthlyReportTest {
             byte[] file = new MonthlyPdf(report, text).draw(APPLICATION.clock());
             Files.write(Path.of("target", "monthly-" + text.language().tag() + ".pdf"), file);
             try (PDDocument pdf = Loader.loadPDF(file)) {
-                assertThat(pdf.getNumberOfPages()).isEqualTo(2);
+                assertThat(pdf.getNumberOfPages()).isEqualTo(3);
                 assertThat(new PDFTextStripper().getText(pdf))
-                        .contains("98,765,432", "9.74%", "300")
-                        .doesNotContain("monthly.");
+                        .contains("98,765,432", "9.74%", "300", "¥76,543")
+                        .doesNotContain("monthly.", "summary.", "measure.");
             }
         }
     }

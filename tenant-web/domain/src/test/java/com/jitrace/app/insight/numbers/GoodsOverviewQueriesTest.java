@@ -29,17 +29,17 @@ class GoodsOverviewQueriesTest {
                 .the(MovementService.class)
                 .record(new ReturnGoodsCommand(wine.items(4, 4), Optional.of(TestChannel.HAMBURG)))));
 
-        assertThat(wine.asBrand(() -> goodsOverviewQueries.byRegion(month)))
-                .isEqualTo(
-                        Map.of("FR-ARA", new StockCounts(30, 10, 0, 0, 0), "DE-HH", new StockCounts(16, 0, 0, 4, 0)));
-        assertThat(wine.asBrand(() -> goodsOverviewQueries.byHolder(month)))
-                .containsEntry(wine.shop().party(wine.brand()), new StockCounts(16, 10, 0, 4, 0));
+        Measures atShop = new Measures(Map.of(Measure.IN_STOCK, 16L, Measure.SOLD, 4L));
+        Measures shipped = new Measures(Map.of(Measure.SHIPPED, 30L, Measure.SHIPPED_WITHOUT_PRICE, 30L));
+        Measures atShopOrComing = atShop.plus(Measure.ON_THE_WAY, 10);
+        assertThat(wine.asBrand(() -> goodsOverviewQueries.read(month, BookGrouping.PLACE)))
+                .isEqualTo(Map.of("FR-ARA", new Measures(Map.of(Measure.IN_STOCK, 30L, Measure.ON_THE_WAY, 10L)), "DE-HH", atShop, "DE", shipped));
+        assertThat(wine.asBrand(() -> goodsOverviewQueries.read(month, BookGrouping.PARTY)))
+                .containsEntry(wine.shop().party(wine.brand()), atShopOrComing.plus(shipped));
         assertThat(wine.asBrand(() -> goodsOverviewQueries.byProduct(month)).values())
-                .containsExactly(new StockCounts(46, 10, 0, 4, 0));
-        assertThat(wine.asShop(() -> goodsOverviewQueries.byProduct(month)).values())
-                .containsExactly(new StockCounts(16, 10, 0, 4, 0));
-        assertThat(wine.asBrand(() -> goodsOverviewQueries.byDay(month)))
-                .containsOnlyKeys(LocalDate.now(APPLICATION.clock()));
+                .containsExactly(atShopOrComing.plus(shipped).plus(Measure.IN_STOCK, 30));
+        assertThat(wine.asShop(() -> goodsOverviewQueries.byProduct(month)).values()).containsExactly(atShopOrComing);
+        assertThat(wine.asBrand(() -> goodsOverviewQueries.read(month, BookGrouping.DAY))).hasSize(1);
     }
 
     @Test

@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.recall;
 
+import java.util.TreeMap;
+import com.jitrace.app.sync.readmodel.OpenedItem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -15,14 +17,14 @@ class RecallImpactTest {
     @Test
     void everyItemIsCountedOnceWhereItIs() {
         RecallImpact effect = RecallImpact.NOTHING
-                .and(new ItemStateRun(0, 9, ISSUED), 0, 99)
-                .and(new ItemStateRun(10, 29, AT_ANNA), 0, 99)
-                .and(new ItemStateRun(30, 34, AT_ANNA.withAddressee("bert")), 0, 99)
-                .and(new ItemStateRun(35, 41, sold("DE-HH")), 0, 99)
-                .and(new ItemStateRun(42, 44, sold("FR-ARA")), 0, 99)
-                .and(new ItemStateRun(45, 46, sold("DE-HH")), 0, 99)
-                .and(new ItemStateRun(47, 47, AT_ANNA.withStatus(ItemState.CANCELLED)), 0, 99)
-                .and(new ItemStateRun(48, 50, ISSUED.withStatus(ItemState.CONSUMED)), 0, 99);
+                .and(new ItemStateRun(0, 9, ISSUED), 0, 99, new TreeMap<>())
+                .and(new ItemStateRun(10, 29, AT_ANNA), 0, 99, new TreeMap<>())
+                .and(new ItemStateRun(30, 34, AT_ANNA.withAddressee("bert")), 0, 99, new TreeMap<>())
+                .and(new ItemStateRun(35, 41, sold("DE-HH")), 0, 99, new TreeMap<>())
+                .and(new ItemStateRun(42, 44, sold("FR-ARA")), 0, 99, new TreeMap<>())
+                .and(new ItemStateRun(45, 46, sold("DE-HH")), 0, 99, new TreeMap<>())
+                .and(new ItemStateRun(47, 47, AT_ANNA.withStatus(ItemState.CANCELLED)), 0, 99, new TreeMap<>())
+                .and(new ItemStateRun(48, 50, ISSUED.withStatus(ItemState.CONSUMED)), 0, 99, new TreeMap<>());
         assertThat(effect.items()).isEqualTo(51);
         assertThat(effect.builtIn()).isEqualTo(3);
         assertThat(effect.notReleased()).isEqualTo(10);
@@ -42,10 +44,18 @@ class RecallImpactTest {
     @Test
     void ofARunThatReachesBeyondTheScopeOnlyTheItemsInsideCount() {
         RecallImpact effect = RecallImpact.NOTHING
-                .and(new ItemStateRun(0, 999, ISSUED), 10, 19)
-                .and(new ItemStateRun(15, 999, AT_ANNA), 0, 15);
+                .and(new ItemStateRun(0, 999, ISSUED), 10, 19, new TreeMap<>())
+                .and(new ItemStateRun(15, 999, AT_ANNA), 0, 15, new TreeMap<>());
         assertThat(effect.notReleased()).isEqualTo(10);
         assertThat(effect.heldItems()).isEqualTo(1);
+    }
+
+    @Test
+    void anOpenedItemIsWithItsBuyer() {
+        OpenedItem opened = new OpenedItem("7F3KQ", 3, 1, "CN-GD", "anna", false, "");
+        RecallImpact effect = RecallImpact.NOTHING.and(new ItemStateRun(0, 9, AT_ANNA), 0, 9, new TreeMap<>(Map.of(3, opened)));
+        assertThat(effect.held()).isEqualTo(Map.of("anna", 9L));
+        assertThat(effect.sold()).isEqualTo(Map.of("CN-GD", 1L));
     }
 
     private static ItemState sold(String region) {

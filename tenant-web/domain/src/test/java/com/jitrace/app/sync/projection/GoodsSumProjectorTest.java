@@ -31,8 +31,8 @@ class GoodsSumProjectorTest {
                     APPLICATION.the(ProjectionRepository.class),
                     APPLICATION.the(ShipmentRepository.class),
                     APPLICATION.the(BatchLotAndProductQueries.class));
-            sums.changed("7F3KQ", new ItemStateRun(0, items - 1, from), to, day * DAY_MILLIS);
-            sums.write(day * DAY_MILLIS);
+            sums.changed("7F3KQ", new ItemStateRun(0, items - 1, from), to, 0);
+            sums.write(day * DAY_MILLIS, new GoodsFlowProjector(APPLICATION.the(ProjectionRepository.class)));
             return true;
         });
     }

@@ -20,7 +20,6 @@ import org.hibernate.Session;
 final class SumsOfRuns {
     private static final String SUMS =
             "SELECT CONCAT_WS(' ', ref, custodian, addressee, place, status, product_id, items) FROM rm_holding"
-                    + " UNION ALL SELECT CONCAT_WS(' ', epoch_day, ref, custodian, place, product_id, items) FROM rm_sale WHERE items <> 0"
                     + " UNION ALL SELECT CONCAT_WS(' ', ref, addressee, SUM(open_items)) FROM rm_shipment WHERE open_items > 0"
                     + " GROUP BY ref, addressee";
 
@@ -37,6 +36,7 @@ final class SumsOfRuns {
         List<String> made = databases.of(organisation, session -> {
             giveEachRunARow(session);
             Arrays.stream(migration.strip().split(";"))
+                    .filter(step -> !step.contains("rm_sale"))
                     .map(step -> step.replaceFirst("(?s)CREATE TABLE (\\w+).*", "DELETE FROM $1"))
                     .forEach(step -> Sql.of(step).execute(session));
             return Sql.of(SUMS).texts(session);

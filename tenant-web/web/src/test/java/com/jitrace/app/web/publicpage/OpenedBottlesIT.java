@@ -280,11 +280,11 @@ class OpenedBottlesIT {
                 .isEqualTo(new MonthlyReport.PlaceScans(2, 2, 2, 2));
         assertThat(report.channels().regions())
                 .filteredOn(line -> line.name().equals("河南省"))
-                .map(line -> line.now().sold())
+                .map(line -> line.now().opened())
                 .containsExactly(2L);
         assertThat(report.partners())
                 .filteredOn(line -> line.name().startsWith("Counted"))
-                .map(line -> line.now().sold())
+                .map(line -> line.now().measures().sold())
                 .containsExactly(3L);
 
         assertThat(VerdictCheckers.accept(bottles, 1)).isEqualTo("SOLD");

@@ -102,6 +102,11 @@ public class ChannelsPage {
         return sums().map().stream().toList();
     }
 
+    /** The places with the most checks, for an installation that may show no map. */
+    public List<PlaceCheckTotal> firstPlaces() {
+        return sums().places().stream().limit(LEADERS_MAX).toList();
+    }
+
     public List<PartnerDiversionRank> leaders() {
         return sums().leaders();
     }

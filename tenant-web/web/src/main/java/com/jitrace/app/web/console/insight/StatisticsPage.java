@@ -1,7 +1,9 @@
 package com.jitrace.app.web.console.insight;
 
+import com.jitrace.app.insight.numbers.Measures;
+import com.jitrace.app.insight.numbers.BookPeriod;
+import com.jitrace.app.insight.numbers.BookGrouping;
 import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
-import com.jitrace.app.insight.numbers.StockCounts;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -21,26 +23,21 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The numbers of the overview, of one product and of the page Numbers, for the period, product and place in the address. */
+/** The numbers of a partner's home page, of one product and of the page Numbers, for the period, product and place in the address. */
 @Named
 @RequestScoped
 public class StatisticsPage {
     private static final int USUAL_DAYS = 30;
+    private static final String TWELVE_MONTHS = "months";
     private static final int BARS_MAX = 8;
     private static final List<Integer> OTHER_DAYS = List.of(7, 90, 365);
 
     /**
-     * A row of a table with its bar.
+     * A row of the table.
      *
      * @param key narrows the numbers or the list of goods down to this row; "" if nothing does
-     * @param most items of the table's largest row
      */
-    public record FigureLine(String key, String name, StockCounts figures, long most) {
-        /** The width of a part of the bar. */
-        public long percent(long items) {
-            return Math.max(0, items) * 100 / Math.max(1, most);
-        }
-    }
+    public record FigureLine(String key, String name, Measures figures) {}
 
     private final GoodsOverviewQueries goodsOverviewQueries;
     private final PartyPlaceAndTimeWording partyPlaceAndTimeWording;
@@ -69,9 +66,19 @@ public class StatisticsPage {
     }
 
     public List<FilterOption> periods() {
-        return OTHER_DAYS.stream()
-                .map(days -> new FilterOption(String.valueOf(days), consolePageContext.say("time.days", days)))
+        return Stream.concat(OTHER_DAYS.stream()
+                .map(days -> new FilterOption(String.valueOf(days), consolePageContext.say("time.days", days))), Stream.of(new FilterOption(TWELVE_MONTHS, consolePageContext.say("summary.period"))))
                 .toList();
+    }
+
+    /** Whether the period is that of the overview, whose rows are months. */
+    public boolean isByMonths() {
+        return pageAddress.text("days").equals(TWELVE_MONTHS);
+    }
+
+    /** The key of the title of a tab, and of its first column. */
+    public String title(String tab) {
+        return tab.equals("time") && isByMonths() ? "monthly.month" : "numbers.by." + tab;
     }
 
     /** What the page Numbers has its rows by. */
@@ -81,8 +88,8 @@ public class StatisticsPage {
                 : "region";
     }
 
-    public StockCounts total() {
-        return table("region").stream().map(FigureLine::figures).reduce(StockCounts.NONE, StockCounts::plus);
+    public Measures total() {
+        return table("total").stream().map(FigureLine::figures).findFirst().orElse(Measures.NONE);
     }
 
     public List<FigureLine> rows() {
@@ -92,10 +99,10 @@ public class StatisticsPage {
     /** The data of the chart: each day, or the rows with the most sales. */
     public String chart() {
         boolean days = tab().equals("time");
-        List<FigureLine> shown = days ? rows().reversed() : top(tab(), BARS_MAX);
-        JsonArrayBuilder series = JsonFactory.array().add(series("sold", shown, StockCounts::sold));
+        List<FigureLine> shown = days ? rows().reversed() : rows().stream().limit(BARS_MAX).toList();
+        JsonArrayBuilder series = JsonFactory.array().add(series("sold", shown, Measures::sold));
         if (!days) {
-            series.add(series("stock", shown, StockCounts::stock)).add(series("way", shown, StockCounts::onTheWay));
+            series.add(series("stock", shown, Measures::stock)).add(series("way", shown, Measures::onTheWay));
         }
         return JsonFactory.object()
                 .add(
@@ -106,7 +113,7 @@ public class StatisticsPage {
                 .toString();
     }
 
-    private JsonObjectBuilder series(String stage, List<FigureLine> lines, Function<StockCounts, Long> items) {
+    private JsonObjectBuilder series(String stage, List<FigureLine> lines, Function<Measures, Long> items) {
         return JsonFactory.object()
                 .add("id", stage)
                 .add("label", consolePageContext.say("stage." + stage))
@@ -118,25 +125,12 @@ public class StatisticsPage {
                                 .toList()));
     }
 
-    public List<FigureLine> top(String by, int rows) {
-        return scaled(table(by).stream().limit(rows).toList());
-    }
-
-    /** The bars compare the rows that are shown together. */
-    private static List<FigureLine> scaled(List<FigureLine> shown) {
-        long most =
-                shown.stream().mapToLong(line -> line.figures().items()).max().orElse(0);
-        return shown.stream()
-                .map(line -> new FigureLine(line.key(), line.name(), line.figures(), most))
-                .toList();
-    }
-
     /** The address of a region's numbers by product, of a product's by region, or of a partner's goods. */
     public String narrowed(String by, String key) {
         if (by.equals("partner")) {
             return "/console/goods.xhtml?with=" + key;
         }
-        return "/console/numbers.xhtml?days=" + days() + (by.equals("region") ? "&tab=product&place=" : "&product=")
+        return "/console/numbers.xhtml?days=" + (isByMonths() ? TWELVE_MONTHS : days()) + (by.equals("region") ? "&tab=product&place=" : "&product=")
                 + key;
     }
 
@@ -153,10 +147,10 @@ public class StatisticsPage {
 
     private List<FigureLine> read(String by) {
         GoodsOverviewQueries.Cut cut = new GoodsOverviewQueries.Cut(
-                days(),
-                pageAddress.text(pageAddress.page().equals("product") ? "id" : "product"),
+isByMonths() ? 0 : days(), BookPeriod.MONTHS_OF_A_YEAR,                pageAddress.text(pageAddress.page().equals("product") ? "id" : "product"),
                 pageAddress.text("place"));
         return switch (by) {
+            case "total" -> lines(goodsOverviewQueries.read(cut, BookGrouping.TOTAL), all -> all, all -> all).toList();
             case "product" ->
                 largestFirst(lines(
                         goodsOverviewQueries.byProduct(cut),
@@ -164,13 +158,13 @@ public class StatisticsPage {
                         GoodsNameQueries.BatchProduct::name));
             case "partner" ->
                 largestFirst(
-                        lines(goodsOverviewQueries.byHolder(cut), party -> party, partyPlaceAndTimeWording::party));
+                        lines(goodsOverviewQueries.read(cut, BookGrouping.PARTY), party -> party, party -> party.isEmpty() ? consolePageContext.say("stage.issued") : partyPlaceAndTimeWording.party(party)));
             case "time" ->
-                lines(new TreeMap<>(goodsOverviewQueries.byDay(cut)).descendingMap(), day -> "", LocalDate::toString)
+                lines(new TreeMap<>(goodsOverviewQueries.read(cut, isByMonths() ? BookGrouping.MONTH : BookGrouping.DAY)).descendingMap(), time -> "", time -> time)
                         .toList();
             default ->
                 largestFirst(lines(
-                        goodsOverviewQueries.byRegion(cut),
+                        goodsOverviewQueries.read(cut, BookGrouping.PLACE),
                         code -> code,
                         code -> code.isEmpty()
                                 ? consolePageContext.say("goods.no-place")
@@ -179,9 +173,9 @@ public class StatisticsPage {
     }
 
     private static <K> Stream<FigureLine> lines(
-            Map<K, StockCounts> all, Function<K, String> key, Function<K, String> name) {
+            Map<K, Measures> all, Function<K, String> key, Function<K, String> name) {
         return all.entrySet().stream()
-                .map(one -> new FigureLine(key.apply(one.getKey()), name.apply(one.getKey()), one.getValue(), 0));
+                .map(one -> new FigureLine(key.apply(one.getKey()), name.apply(one.getKey()), one.getValue()));
     }
 
     private static List<FigureLine> largestFirst(Stream<FigureLine> lines) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.quality;
 
+import java.util.stream.Stream;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.supply.recall.RecallImpact;
 import com.jitrace.app.supply.recall.RecallNotice;
@@ -151,8 +152,10 @@ public class RecallRequestPage {
         new TreeMap<>(known.sold())
                 .forEach((region, items) -> lines.add(new FaultImpactWording.Line("– " + place(region), items)));
         lines.add(new FaultImpactWording.Line(consolePageContext.say("recalls.reach.held"), known.heldItems()));
-        holders(known).forEach((name, items) -> lines.add(new FaultImpactWording.Line("– " + name, items)));
+        byName(known.held().entrySet().stream()).forEach((name, items) -> lines.add(new FaultImpactWording.Line("– " + name, items)));
         lines.add(new FaultImpactWording.Line(consolePageContext.say("recalls.reach.on-the-way"), known.onTheWay()));
+        byName(known.shipped().entrySet().stream().map(leg -> Map.entry(leg.getKey().to(), leg.getValue())))
+                .forEach((name, items) -> lines.add(new FaultImpactWording.Line("→ " + name, items)));
         lines.add(
                 new FaultImpactWording.Line(consolePageContext.say("recalls.reach.not-released"), known.notReleased()));
         lines.add(new FaultImpactWording.Line(consolePageContext.say("recalls.reach.built-in"), known.builtIn()));
@@ -168,9 +171,9 @@ public class RecallRequestPage {
                 : Regions.name(region, consolePageContext.text().language());
     }
 
-    private Map<String, Long> holders(RecallImpact known) {
+    private Map<String, Long> byName(Stream<Map.Entry<String, Long>> byParty) {
         Map<String, Long> names = new TreeMap<>();
-        known.held().forEach((party, items) -> names.merge(partyPlaceAndTimeWording.party(party), items, Long::sum));
+        byParty.forEach(one -> names.merge(partyPlaceAndTimeWording.party(one.getKey()), one.getValue(), Long::sum));
         return names;
     }
 

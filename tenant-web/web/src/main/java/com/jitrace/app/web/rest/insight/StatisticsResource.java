@@ -1,7 +1,10 @@
 package com.jitrace.app.web.rest.insight;
 
+import com.jitrace.app.insight.numbers.Measures;
+import com.jitrace.app.insight.numbers.BookPeriod;
+import com.jitrace.app.insight.numbers.BookGrouping;
+import java.math.BigDecimal;
 import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
-import com.jitrace.app.insight.numbers.StockCounts;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -31,22 +34,23 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
 public class StatisticsResource {
     private static final int DAYS_MAX = 366;
+    private static final String USUAL_DAYS = "30";
 
     public record NumbersRow(
-            @Schema(description = "The region, party, day (UTC) or product id; empty where it is not known")
-            String key,
-
-            @Schema(description = "Items in stock now") long stock,
+            @Schema(description = "The region, party, product id, or the day or month in your time zone; empty where it is not known") String key,
+            @Schema(description = "Items in stock now, without opened ones") long stock,
             @Schema(description = "Items on the way now") long onTheWay,
-
-            @Schema(description = "Those of them that are late")
-            long late,
-
-            @Schema(description = "Items sold in the period")
-            long sold,
-
-            @Schema(description = "Consumers' checks in the period")
-            long checks) {}
+            @Schema(description = "Those of them that are late") long late,
+            @Schema(description = "Items sold or opened in the period, less buyers' returns") long sold,
+            @Schema(description = "Consumers' checks in the period") long checks,
+            @Schema(description = "Items that the brand sent to partners or sold itself; by holder, also those from other partners") long shipped,
+            @Schema(description = "Only by holder: items that it sent to other partners") long passedOn,
+            @Schema(description = "Items that partners sent back to the brand") long returned,
+            @Schema(description = "Items whose hidden code was first used") long opened,
+            @Schema(description = "The different items that were checked") long checked,
+            @Schema(description = "Items checked outside the territory of a partner that is suspected of diversion") long diverted,
+            @Schema(description = "Of what was shipped, less what was passed on or returned, at the products' present prices") BigDecimal shippedValue,
+            @Schema(description = "Of the diverted items") BigDecimal divertedValue) {}
 
     @Inject
     private GoodsOverviewQueries goodsOverviewQueries;
@@ -54,42 +58,52 @@ public class StatisticsResource {
     @GET
     @Operation(operationId = "getNumbers", summary = "Sum up stock, sales and checks")
     public List<NumbersRow> sums(
-            @Parameter(description = "region, holder, day or product") @QueryParam("by") @DefaultValue("region")
+            @Parameter(description = "region, holder, product, day or month") @QueryParam("by") @DefaultValue("region")
                     String by,
-            @Parameter(description = "The period: so many days up to today, at most 366")
-                    @QueryParam("days")
-                    @DefaultValue("30")
-                    String days,
+            @Parameter(description = "The period: so many days up to today, at most 366; 30 unless months is given") @QueryParam("days") @DefaultValue("") String days,
+            @Parameter(description = "In place of days: so many calendar months up to the present one, at most 12") @QueryParam("months") @DefaultValue("") String months,
             @Parameter(description = "Only the product with this id") @QueryParam("product") @DefaultValue("")
                     String product,
             @Parameter(description = "Only this country or region, like DE or DE-HH")
                     @QueryParam("place")
                     @DefaultValue("")
                     String place) {
-        int period = PageParameters.number("days", days, 1);
-        if (period > DAYS_MAX) {
-            throw RequestValidation.refuse("FIELD_FORM", "The parameter \"days\" must be at most " + DAYS_MAX + ".");
+        if (!days.isEmpty() && !months.isEmpty()) {
+            throw RequestValidation.refuse("FIELD_FORM", "Give either \"days\" or \"months\", not both.");
         }
-        GoodsOverviewQueries.Cut cut = new GoodsOverviewQueries.Cut(period, product, place.toUpperCase(Locale.ROOT));
+        GoodsOverviewQueries.Cut cut = new GoodsOverviewQueries.Cut(
+                months.isEmpty() ? upTo(DAYS_MAX, "days", days.isEmpty() ? USUAL_DAYS : days) : 0,
+                months.isEmpty() ? 0 : upTo(BookPeriod.MONTHS_OF_A_YEAR, "months", months),
+                product,
+                place.toUpperCase(Locale.ROOT));
         return switch (by) {
-            case "region" -> rows(goodsOverviewQueries.byRegion(cut), region -> region);
-            case "holder" -> rows(goodsOverviewQueries.byHolder(cut), party -> party);
-            case "day" -> rows(goodsOverviewQueries.byDay(cut), LocalDate::toString);
+            case "region" -> rows(goodsOverviewQueries.read(cut, BookGrouping.PLACE), region -> region);
+            case "holder" -> rows(goodsOverviewQueries.read(cut, BookGrouping.PARTY), party -> party);
+            case "day" -> rows(goodsOverviewQueries.read(cut, BookGrouping.DAY), day -> day);
+            case "month" -> rows(goodsOverviewQueries.read(cut, BookGrouping.MONTH), month -> month);
             case "product" -> rows(goodsOverviewQueries.byProduct(cut), GoodsNameQueries.BatchProduct::id);
             default ->
                 throw RequestValidation.refuse(
-                        "FIELD_FORM", "The parameter \"by\" must be region, holder, day or product.");
+                        "FIELD_FORM", "The parameter \"by\" must be region, holder, product, day or month.");
         };
     }
 
-    private static <K> List<NumbersRow> rows(Map<K, StockCounts> sums, Function<K, String> key) {
+    private static int upTo(int most, String parameter, String written) {
+        int number = PageParameters.number(parameter, written, 1);
+        if (number > most) {
+            throw RequestValidation.refuse("FIELD_FORM", "The parameter \"" + parameter + "\" must be at most " + most + ".");
+        }
+        return number;
+    }
+
+    private static <K> List<NumbersRow> rows(Map<K, Measures> sums, Function<K, String> key) {
         return sums.entrySet().stream()
                 .map(sum -> row(key.apply(sum.getKey()), sum.getValue()))
                 .sorted(Comparator.comparing(NumbersRow::key))
                 .toList();
     }
 
-    private static NumbersRow row(String key, StockCounts sum) {
-        return new NumbersRow(key, sum.stock(), sum.onTheWay(), sum.late(), sum.sold(), sum.checks());
+    private static NumbersRow row(String key, Measures sum) {
+        return new NumbersRow(key, sum.stock(), sum.onTheWay(), sum.late(), sum.sold(), sum.checks(), sum.shipped(), sum.passedOn(), sum.returned(), sum.opened(), sum.checked(), sum.diverted(), sum.shippedValue(), sum.divertedValue());
     }
 }

@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.alert;
 
+import java.util.stream.Collectors;
+import com.jitrace.app.insight.numbers.BookGrouping;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.AlertFilter;
@@ -15,7 +17,6 @@ import com.jitrace.app.consumer.report.ReportedVerdict;
 import com.jitrace.app.consumer.verification.AuthorisedShopFinder;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
-import com.jitrace.app.insight.numbers.StockCounts;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.testing.TestApplication;
@@ -59,8 +60,8 @@ class SilentPartnersIT {
 
         assertThat(only("LATE_SHIPMENT").getInt("items")).isEqualTo(10);
         assertThat(numbers())
-                .containsEntry("ES", new StockCounts(30, 0, 0, 0, 0))
-                .containsEntry("FR-CVL", new StockCounts(0, 10, 10, 0, 0));
+                .containsEntry("ES", "stock 30, on the way 0, late 0, checks 0")
+                .containsEntry("FR-CVL", "stock 0, on the way 10, late 10, checks 0");
 
         TestBrand.shared()
                 .admin
@@ -71,7 +72,7 @@ class SilentPartnersIT {
                 .expect(200);
         assertThat(only("LATE_SHIPMENT").getInt("items")).isEqualTo(6);
         assertThat(items(only("LATE_SHIPMENT"))).hasSize(1);
-        assertThat(numbers()).containsEntry("DE", new StockCounts(4, 0, 0, 0, 0));
+        assertThat(numbers()).containsEntry("DE", "stock 4, on the way 0, late 0, checks 0");
 
         Body silent = Body.of("partner", shop.party).and("silent", true);
         TestBrand.shared().admin.post("arrivals/silent-partners", silent).expect(404);
@@ -308,7 +309,7 @@ class SilentPartnersIT {
                         .first())
                 .extracting(Site::name)
                 .containsExactly("Marais", "Web");
-        assertThat(numbers()).isEqualTo(Map.of("FR", new StockCounts(2, 0, 0, 0, 1)));
+        assertThat(numbers()).isEqualTo(Map.of("FR", "stock 2, on the way 0, late 0, checks 1"));
     }
 
     private static String admit(Body names, String place) {
@@ -336,12 +337,13 @@ class SilentPartnersIT {
         return Body.of("mark", mark).and("by", by).and("goods", List.of(goods));
     }
 
-    private Map<String, StockCounts> numbers() {
+    private Map<String, String> numbers() {
         return BRAND.organisation.as(
                 Role.BRAND_USER,
                 () -> APPLICATION
                         .the(GoodsOverviewQueries.class)
-                        .byRegion(new GoodsOverviewQueries.Cut(30, product, "")));
+                        .read(new GoodsOverviewQueries.Cut(30, product, ""), BookGrouping.PLACE)).entrySet().stream()
+.collect(Collectors.toMap(Map.Entry::getKey, row -> "stock %d, on the way %d, late %d, checks %d".formatted(row.getValue().stock(), row.getValue().onTheWay(), row.getValue().late(), row.getValue().checks())));
     }
 
     private List<JsonObject> alerts() {

@@ -142,7 +142,7 @@ final class Books {
         switch (step.act()) {
             case BUILD -> build(goods.getFirst(), goods.subList(1, goods.size()), step.door());
             case REPAIR -> repair(goods.getFirst(), goods.getLast());
-            case CORRECT -> goods(correctable.orElseThrow()).forEach(Books::takeBackLastStep);
+            case CORRECT -> goods(correctable.orElseThrow()).forEach(this::takeBackLastStep);
             case HOLD -> holds.add(stop(step, List.of(), goods));
             case HOLD_LOT -> holds.add(stop(step, List.of(goods.getFirst().lot()), List.of()));
             case LIFT_HOLDS -> holds.removeIf(hold -> hold.covers(goods.getFirst()));
@@ -161,7 +161,7 @@ final class Books {
             }
             default -> goods.forEach(item -> enter(step, item));
         }
-        correctable = Optional.of(step).filter(last -> last.act() == Act.SHIP || last.act() == Act.SELL);
+        correctable = Optional.of(step).filter(last -> Set.of(Act.SHIP, Act.SELL, Act.DEALER_SALE, Act.DEALER_RETURN).contains(last.act()));
     }
 
     private void enter(Step step, ModelItem item) {
@@ -184,18 +184,23 @@ final class Books {
                 item.packed = true;
                 item.wasPacked = true;
             }
-            case SHIP -> item.addressee = step.to();
+            case SHIP -> item.leaveFor(step.to());
             case RECEIVE -> item.arriveAt(item.addressee);
             case MOVE -> item.arriveAt(item.holder);
             case SELL, SELL_LATE -> sell(item);
             case RETURN -> {
                 item.status = Status.RELEASED;
                 item.returns++;
+                item.addressee = item.soldByDealer ? Party.DEALER : Party.NOBODY;
             }
-            case DEALER_RETURN -> item.arriveAt(Party.BRAND);
+            case DEALER_RETURN -> {
+ item.leaveFor(Party.BRAND);
+ item.arriveAt(Party.BRAND);
+}
             case DEALER_SALE -> {
                 item.arriveAt(Party.BRAND);
                 sell(item);
+                item.soldByDealer = true;
             }
             case STEAL, FIND -> item.stolen = step.act() == Act.STEAL;
             default -> throw new IllegalArgumentException(step.act() + " does not concern single items");
@@ -206,7 +211,7 @@ final class Books {
         if (item.holder == Party.BRAND && to == Party.BRAND) {
             item.formerAddressee = item.addressee;
         }
-        item.addressee = to;
+        item.leaveFor(to);
     }
 
     private void make(ModelItem item, String number) {
@@ -225,12 +230,17 @@ final class Books {
     private static void sell(ModelItem item) {
         item.status = Status.SOLD;
         item.packed = false;
+        item.soldByDealer = false;
         item.sales++;
     }
 
-    private static void takeBackLastStep(ModelItem item) {
+    private void takeBackLastStep(ModelItem item) {
+        Act act = correctable.orElseThrow().act();
         item.status = Status.RELEASED;
-        item.addressee = Party.NOBODY;
+        item.addressee = act == Act.DEALER_SALE || act == Act.DEALER_RETURN ? Party.DEALER : Party.NOBODY;
+        if (act == Act.SHIP || act == Act.DEALER_RETURN) {
+            item.shipments.removeLast();
+        }
     }
 
     private void build(ModelItem motor, List<ModelItem> parts, Door door) {

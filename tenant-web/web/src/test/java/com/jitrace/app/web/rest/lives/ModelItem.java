@@ -18,6 +18,8 @@ final class ModelItem {
     /** Its product also tells its maker. */
     record Lot(Kind kind, String number) {}
 
+    record Shipment(Party from, Party to) {}
+
     final Step.Name name;
     Status status = Status.ISSUED;
 
@@ -37,6 +39,12 @@ final class ModelItem {
 
     /** All that have had it, oldest first. */
     final List<Party> holders = new ArrayList<>();
+
+    /** Those that were not taken back, oldest first. */
+    final List<Shipment> shipments = new ArrayList<>();
+
+    /** Whether its last sale is one that the dealer has reported. */
+    boolean soldByDealer;
 
     boolean packed;
     boolean wasPacked;
@@ -96,6 +104,19 @@ final class ModelItem {
 
     boolean goesBackTo(Party party) {
         return party == Party.BRAND || (holders.contains(party) && holders.indexOf(party) < holders.indexOf(holder));
+    }
+
+    /** The party for which it counts: it holds, expects or has sold the item. */
+    Party keeper() {
+        if (status == Status.SOLD && soldByDealer) {
+            return Party.DEALER;
+        }
+        return isUnderWay() ? addressee : holder;
+    }
+
+    void leaveFor(Party party) {
+        shipments.add(new Shipment(keeper(), party));
+        addressee = party;
     }
 
     void arriveAt(Party party) {

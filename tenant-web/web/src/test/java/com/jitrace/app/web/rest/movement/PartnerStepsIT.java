@@ -161,7 +161,7 @@ class PartnerStepsIT {
                 .partners()
                 .stream()
                 .collect(Collectors.toMap(
-                        MonthlyReport.Line::name, line -> line.now().sold()));
+                        MonthlyReport.Line::name, line -> line.now().measures().sold()));
     }
 
     @Test

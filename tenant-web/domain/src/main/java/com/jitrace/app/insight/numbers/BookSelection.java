@@ -1,0 +1,65 @@
+package com.jitrace.app.insight.numbers;
+import java.time.YearMonth;
+import java.util.function.UnaryOperator;
+import java.util.Set;
+import java.util.Optional;
+import java.time.LocalDate;
+import java.util.List;
+import com.jitrace.app.geo.AreaHierarchy;
+
+/**
+ * What is read from the book of stock and sales, and how it is summed up.
+ *
+ * @param ownParties the reader's ids on the chain; of other brands' goods it reads only what these hold or have sold
+ * @param place an ISO 3166 country or region, or ""
+ * @param parties the only ones that count, or empty for all
+ */
+public record BookSelection(
+        List<String> ownParties, BookPeriod period, BookGrouping by, Goods goods, String place, Optional<Set<String>> parties) {
+    /**
+     * @param product its id, or "" for all
+     * @param batches of that product, if it is another brand's
+     */
+    public record Goods(String product, List<String> batches) {
+        public static final Goods ALL = new Goods("", List.of());
+    }
+
+    /** All goods of the brand with this party id. */
+    public static BookSelection ofBrand(String party, BookPeriod period, BookGrouping by) {
+        return new BookSelection(List.of(party), period, by, Goods.ALL, "", Optional.empty());
+    }
+
+    public BookSelection onlyOf(Set<String> someParties) {
+        return new BookSelection(ownParties, period, by, goods, place, Optional.of(Set.copyOf(someParties)));
+    }
+
+    boolean needsPlaces() {
+        return by.isPlace() || !place.isEmpty();
+    }
+
+    boolean needsParties() {
+        return by == BookGrouping.PARTY || parties.isPresent();
+    }
+
+    boolean includesPlace(String area) {
+        return area.startsWith(place) && (place.length() <= 2 || area.equals(place));
+    }
+
+    /** The name of the row for an area as the chain or a check has it. */
+    String nameOfPlace(String area) {
+        String known = AreaHierarchy.fromChain(area);
+        return by == BookGrouping.COUNTRY && !known.isEmpty() ? known.substring(0, 2) : known;
+    }
+
+    /** Turns the names that the database gives into those of rows: it numbers days and months from 1. */
+    UnaryOperator<String> naming() {
+        if (by.isTime()) {
+            List<LocalDate> starts = period.starts(by);
+            return number -> {
+                LocalDate day = starts.get(Integer.parseInt(number) - 1);
+                return by == BookGrouping.DAY ? day.toString() : YearMonth.from(day).toString();
+            };
+        }
+        return by.isPlace() ? this::nameOfPlace : UnaryOperator.identity();
+    }
+}

@@ -1,0 +1,118 @@
+package com.jitrace.app.insight.numbers;
+import java.util.function.UnaryOperator;
+import java.util.TreeMap;
+import com.jitrace.app.sync.readmodel.StockQueries;
+import com.jitrace.app.organisation.tenancy.Sql;
+import org.hibernate.Session;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.organisation.tenancy.QueryCache;
+import java.util.Objects;
+import java.util.NavigableMap;
+import com.jitrace.app.consumer.scananalysis.MonthlyCheckQueries;
+import java.util.Map;
+import java.time.LocalDate;
+import java.util.List;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import jakarta.inject.Inject;
+import java.util.HashMap;
+import com.jitrace.app.insight.stock.GoodsListQueries;
+import jakarta.enterprise.context.Dependent;
+import java.util.stream.Collectors;
+import java.time.Clock;
+import java.util.ArrayList;
+
+/** Reads how often a brand's items were checked, and how many of them. A check counts for the party that now holds the item, or has sold it. */
+@Dependent
+class CheckMeasureQueries {
+    private static final QueryCache.Query<List<Checks>> CHECKS = new QueryCache.Query<>(rows -> 2_000 + 200 * rows.size(), "check_day");
+
+    record Checks(String name, long checks, long items) {}
+
+    record ItemChecks(String name, int itemIndex, long checks) {}
+
+    private final Session session;
+    private final QueryCache cache;
+    private final Clock clock;
+    private final ReadModelQueries readModelQueries;
+
+    @Inject
+    CheckMeasureQueries(Session session, QueryCache cache, Clock clock, ReadModelQueries readModelQueries) {
+        this.session = session;
+        this.cache = cache;
+        this.clock = clock;
+        this.readModelQueries = readModelQueries;
+    }
+
+    Map<String, Measures> read(BookSelection selection) {
+        Sql checks = checks(selection);
+        if (selection.needsParties()) {
+            return byHolders(selection, checks);
+        }
+        Sql query = Sql.of("SELECT name, SUM(checks) AS checks, COUNT(DISTINCT ref, item_index) AS items FROM (?) c GROUP BY name", checks);
+        UnaryOperator<String> naming = selection.naming();
+        return cache.get(CHECKS, query.asKey(), () -> query.list(session, Checks.class)).stream()
+                .collect(Collectors.toMap(row -> naming.apply(row.name()), row -> measures(row.checks(), row.items()), Measures::plus));
+    }
+
+    /** The rows {@code name, ref, item_index, checks}. Today in UTC can be tomorrow for the brand, so no day is later than the brand's today. */
+    private Sql checks(BookSelection selection) {
+        BookPeriod period = selection.period();
+        long first = period.first().toEpochDay();
+        long last = period.last().toEpochDay();
+        long today = LocalDate.ofInstant(clock.instant(), period.zone()).toEpochDay();
+        Sql name = switch (selection.by()) {
+            case PRODUCT -> Sql.of("product_id");
+            case PLACE -> Sql.of("place");
+            case COUNTRY -> Sql.of("LEFT(place, 2)");
+            case DAY, MONTH -> numberOfDay(selection, Sql.of("LEAST(own_day, ?)", today));
+            case TOTAL, PARTY -> Sql.of("''");
+        };
+        return Sql.of(
+                "SELECT ? AS name, ref, item_index, checks FROM (?) d JOIN (?) b USING (ref) WHERE LEAST(own_day, ?) BETWEEN ? AND ? AND ? AND ?",
+                name,
+                MonthlyCheckQueries.byOwnDay(first, last),
+                StockQueries.productsOfBatches(),
+                today,
+                first,
+                last,
+                Sql.of("TRUE").andIf(!selection.goods().product().isEmpty(), "product_id = ?", Sql.ascii(selection.goods().product())),
+                GoodsListQueries.at(selection.place()));
+    }
+
+    /** The number of the row for a day since 1970. */
+    static Sql numberOfDay(BookSelection selection, Sql day) {
+        return Sql.of("CAST(INTERVAL(?, ?) AS CHAR)", day, selection.period().starts(selection.by()).stream().map(LocalDate::toEpochDay).toList());
+    }
+
+    /** The database cannot join items with their ranges quickly, so they are matched here, one batch at a time. */
+    private Map<String, Measures> byHolders(BookSelection selection, Sql checks) {
+        Map<String, List<ItemChecks>> byBatch = new HashMap<>();
+        Sql.of("SELECT name, ref, item_index, SUM(checks) AS checks FROM (?) c GROUP BY ref, item_index, name ORDER BY ref, item_index", checks)
+                .stream(session, row -> byBatch.computeIfAbsent(row.getString("ref"), ref -> new ArrayList<>())
+                        .add(new ItemChecks(row.getString("name"), row.getInt("item_index"), row.getLong("checks"))));
+        UnaryOperator<String> naming = selection.naming();
+        Map<String, Measures> sums = new HashMap<>();
+        byBatch.forEach((ref, items) -> {
+            NavigableMap<Integer, String> holders = holders(ref, items.getFirst().itemIndex(), items.getLast().itemIndex());
+            for (ItemChecks item : items) {
+                String holder = Objects.requireNonNull(holders.floorEntry(item.itemIndex())).getValue();
+                if (selection.parties().map(parties -> parties.contains(holder)).orElse(true)) {
+                    sums.merge(selection.by() == BookGrouping.PARTY ? holder : naming.apply(item.name()), measures(item.checks(), 1), Measures::plus);
+                }
+            }
+        });
+        return sums;
+    }
+
+    /** By the first index of each range; "" before the release. */
+    private NavigableMap<Integer, String> holders(String ref, int first, int last) {
+        NavigableMap<Integer, String> holders = new TreeMap<>();
+        ItemStateRun.within(readModelQueries.runs(ref, first, last), first, last)
+                .forEach(run -> holders.put(run.first(), run.state().custody().holder()));
+        return holders;
+    }
+
+    private static Measures measures(long checks, long items) {
+        return new Measures(Map.of(Measure.CHECKS, checks, Measure.CHECKED, items));
+    }
+}

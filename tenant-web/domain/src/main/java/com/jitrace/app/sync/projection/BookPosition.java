@@ -1,0 +1,28 @@
+package com.jitrace.app.sync.projection;
+import com.jitrace.app.sync.readmodel.OpenedItem;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.FlowAccount;
+
+/**
+ * Where the book of stock and sales has an item.
+ *
+ * @param party that holds or expects it, or has sold it; {@link FlowAccount#MADE} before its release
+ * @param region of the sale, or ""
+ */
+record BookPosition(String party, boolean sold, String region) {
+    /** For items that are built in, destroyed, or unknown to this organisation. */
+    static final BookPosition OUTSIDE = new BookPosition("", false, "");
+
+    static BookPosition of(ItemState state) {
+        return switch (state.status()) {
+            case ItemState.ISSUED -> new BookPosition(FlowAccount.MADE, false, "");
+            case ItemState.RELEASED -> new BookPosition(state.custody().holder(), false, "");
+            case ItemState.SOLD -> new BookPosition(state.custodian(), true, state.region());
+            default -> OUTSIDE;
+        };
+    }
+
+    static BookPosition of(OpenedItem item) {
+        return new BookPosition(item.party(), item.sold(), item.saleRegion());
+    }
+}

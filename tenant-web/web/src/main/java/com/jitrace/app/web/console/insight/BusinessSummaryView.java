@@ -1,0 +1,61 @@
+package com.jitrace.app.web.console.insight;
+import java.net.URLEncoder;
+import com.jitrace.app.text.Texts;
+import java.nio.charset.StandardCharsets;
+import jakarta.enterprise.context.RequestScoped;
+import org.jspecify.annotations.Nullable;
+import jakarta.inject.Named;
+import com.jitrace.app.json.JsonFactory;
+import jakarta.json.JsonArrayBuilder;
+import jakarta.inject.Inject;
+import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.insight.numbers.BusinessSummary;
+
+/** The twelve months on a brand's overview, and the chart of any such summary. */
+@Named
+@RequestScoped
+public class BusinessSummaryView {
+    private static final String ROWS = "/console/numbers.xhtml?days=months&tab=";
+
+    private final GoodsOverviewQueries goodsOverviewQueries;
+    private final ConsolePageContext consolePageContext;
+    private @Nullable BusinessSummary summary;
+
+    @Inject
+    BusinessSummaryView(GoodsOverviewQueries goodsOverviewQueries, ConsolePageContext consolePageContext) {
+        this.goodsOverviewQueries = goodsOverviewQueries;
+        this.consolePageContext = consolePageContext;
+    }
+
+    public BusinessSummary summary() {
+        if (summary == null) {
+            summary = goodsOverviewQueries.summary();
+        }
+        return summary;
+    }
+
+    /** The address of the rows that a key figure sums up, the largest first. */
+    public String rowsOf(BusinessSummary.KeyFigure figure) {
+        return ROWS + "partner&sort=-" + figure.id();
+    }
+
+    public String rowOf(BusinessSummary.Dealer dealer) {
+        return ROWS + "partner&q=" + URLEncoder.encode(dealer.name(), StandardCharsets.UTF_8);
+    }
+
+    public String chart(BusinessSummary shown) {
+        Texts text = consolePageContext.text();
+        JsonArrayBuilder datasets = JsonFactory.array();
+        shown.series(text).forEach(series -> datasets.add(JsonFactory.object()
+                .add("id", "year-" + series.id())
+                .add("stack", series.id())
+                .add("label", series.title())
+                .add("data", JsonFactory.array(series.amounts()))));
+        return JsonFactory.object()
+                .add("labels", JsonFactory.array(shown.monthNames(text)))
+                .add("datasets", datasets)
+                .build()
+                .toString();
+    }
+}

@@ -1,0 +1,68 @@
+package com.jitrace.app.web.rest.catalogue;
+import com.jitrace.app.text.Texts;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
+import com.jitrace.app.web.rest.RequestValidation;
+import jakarta.enterprise.context.RequestScoped;
+import com.jitrace.app.goods.catalogue.ProductPriceService;
+import jakarta.ws.rs.Produces;
+import com.jitrace.app.goods.catalogue.Price;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Path;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import com.jitrace.app.text.Language;
+import jakarta.inject.Inject;
+import java.util.Currency;
+import jakarta.ws.rs.Consumes;
+import java.math.BigDecimal;
+import com.jitrace.app.organisation.account.ApiKeyScope;
+import com.jitrace.app.organisation.account.Allowed;
+
+/** The prices by which a brand's reports value its goods. */
+@Path("products/{id}/price")
+@Produces("application/json")
+@RequestScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+public class ProductPricesResource {
+    public record ProductPrice(
+            @Schema(description = "Of one item, with at most two decimals", required = true) Optional<BigDecimal> amount,
+            @Schema(description = "ISO 4217, like CNY; the same for all your products", required = true) Optional<String> currency) {}
+
+    @Inject
+    private ProductPriceService productPriceService;
+
+    @GET
+    @Operation(operationId = "getProductPrice", summary = "Read a product's price")
+    public ProductPrice one(@PathParam("id") String id) {
+        Price price = productPriceService.find(id).orElseThrow(RequestValidation::notFound);
+        return new ProductPrice(Optional.of(price.amount()), Optional.of(price.currency().getCurrencyCode()));
+    }
+
+    @POST
+    @Consumes("application/json")
+    @RequiredApiScope(ApiKeyScope.CATALOGUE)
+    @Operation(operationId = "setProductPrice", summary = "Set a product's price", description = "It values your goods in reports, and is neither published nor on the chain.")
+    public void set(@PathParam("id") String id, ProductPrice price) {
+        BigDecimal amount = price.amount().orElseThrow(() -> RequestValidation.missing("amount"));
+        Currency currency = Price.currency(RequestValidation.text(price.currency(), "currency"))
+                .orElseThrow(() -> RequestValidation.wrongForm("currency", "an ISO 4217 code, like CNY"));
+        store(id, Optional.of(new Price(amount, currency)));
+    }
+
+    @DELETE
+    @RequiredApiScope(ApiKeyScope.CATALOGUE)
+    @Operation(operationId = "removeProductPrice", summary = "Remove a product's price")
+    public void remove(@PathParam("id") String id) {
+        store(id, Optional.empty());
+    }
+
+    private void store(String id, Optional<Price> price) {
+        productPriceService.set(id, price).ifPresent(fault -> {
+            throw fault.field().equals("product")
+                    ? RequestValidation.notFound()
+                    : RequestValidation.refuse("FIELD_FORM", fault.in(Texts.in(Language.ENGLISH)));
+        });
+    }
+}
