@@ -70,7 +70,11 @@ public class WorkshopSaleReportingService {
     }
 
     private static AfterSalesRefusal refusal(RecordingResult.NotRecorded not) {
-        return not.refusals().getFirst().code().equals(MovementRefusalReason.SOLD.code())
+        String code = not.refusals().getFirst().code();
+        if (code.equals(MovementRefusalReason.NOT_MADE_YET.code())) {
+            return AfterSalesRefusal.SALE_DAY;
+        }
+        return code.equals(MovementRefusalReason.SOLD.code())
                 ? AfterSalesRefusal.SOLD_ALREADY
                 : AfterSalesRefusal.SALE_NOT_REPORTABLE;
     }

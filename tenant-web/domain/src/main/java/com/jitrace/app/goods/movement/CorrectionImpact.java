@@ -7,7 +7,12 @@ import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.ChainEntryReference;
 import com.jitrace.chain.entry.ChainLimits;
+import com.jitrace.chain.entry.CorrectStatement;
+import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.ShipStatement;
+import com.jitrace.chain.entry.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +25,22 @@ import java.util.stream.Collectors;
  * @param pieces the items in these goods
  * @param movedOn the items for which the correction would be a mere remark
  */
-record CorrectionImpact(ChainEntryReference entry, Optional<EventGoods> goods, ItemSet pieces, ItemSet movedOn) {
+record CorrectionImpact(
+        ChainEntryReference entry,
+        Optional<EventGoods> goods,
+        ItemSet pieces,
+        ItemSet movedOn,
+        Optional<Restoration> restoration) {
+    /**
+     * The brand's order that follows the correction of a step for a partner. Such a step has several entries, of which the chain undoes only the last.
+     * A partner also hears nothing of goods that were ordered away from it, until they are shipped to it again.
+     */
+    record Restoration(String custodian, String partner) {}
+
+    CorrectionImpact(ChainEntryReference entry, Optional<EventGoods> goods, ItemSet pieces, ItemSet movedOn) {
+        this(entry, goods, pieces, movedOn, Optional.empty());
+    }
+
     static CorrectionImpact of(
             UnitRepository unitRepository,
             ReadModelQueries readModelQueries,
@@ -53,6 +73,16 @@ record CorrectionImpact(ChainEntryReference entry, Optional<EventGoods> goods, I
                 .without(movedOn);
     }
 
+    List<Statement> statements(EventDetails details) {
+        List<Statement> statements = new ArrayList<>();
+        goods.ifPresent(named -> {
+            statements.add(new CorrectStatement(named, entry, details));
+            restoration.ifPresent(back -> statements.add(new ShipStatement(
+                    named, back.partner(), Optional.of(back.custodian()), PlannedEntry.withoutPlace(details))));
+        });
+        return statements;
+    }
+
     int items() {
         return pieces.count();
     }
@@ -68,7 +98,11 @@ record CorrectionImpact(ChainEntryReference entry, Optional<EventGoods> goods, I
         }
         boolean fits = left.stretches().size() <= ChainLimits.ENTRY_RANGES_MAX;
         return new CorrectionImpact(
-                entry, fits ? Optional.of(new EventGoods.Loose(left.items())) : goods, left, movedOn.or(out));
+                entry,
+                fits ? Optional.of(new EventGoods.Loose(left.items())) : goods,
+                left,
+                movedOn.or(out),
+                restoration);
     }
 
     private static ItemStateRun.Span span(ItemJourneyStep step) {

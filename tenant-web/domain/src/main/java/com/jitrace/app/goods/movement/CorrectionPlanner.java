@@ -16,19 +16,21 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.chain.entry.AssemblyStatement;
 import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.CorrectStatement;
-import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
-import com.jitrace.chain.entry.Statement;
+import com.jitrace.chain.entry.ShipStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Plans corrections of own records. The first record stays on the chain; a further entry restores the state before it, for the goods that no
@@ -69,10 +71,48 @@ class CorrectionPlanner {
             return MovementPlan.refused("", "capture.unknown-submission");
         }
         Outbox.Certified certified = found.get();
-        List<CorrectionImpact> reversals = ownCertifiedEntryFinder.reversals(self, certified);
+        if (certified.statements().stream().anyMatch(CorrectStatement.class::isInstance)) {
+            return MovementPlan.refused("", "capture.not-correctable");
+        } else if (!isForPartners(certified)) {
+            return correct(who, certified, ownCertifiedEntryFinder.reversals(self, certified), where);
+        }
+        ItemSet named = ownCertifiedEntryFinder.items(self, certified);
+        Set<String> entries = entries(certified).collect(Collectors.toSet());
+        LatestItemSteps last = unitOfWork
+                .readDatabaseOf(self, () -> new LatestItemSteps(movementQueries.journeys(named.items())))
+                .that(step -> entries.contains(step.entry()));
+        if (!last.canBeCorrected(unitOfWork.now())) {
+            return MovementPlan.refused("", "capture.not-correctable-now");
+        }
+        List<CorrectionImpact> reversals = new ArrayList<>(unitOfWork
+                .readDatabaseOf(self, () -> last.reversals(unitRepository))
+                .orElse(List.of()));
+        reversals.add(
+                new CorrectionImpact(certified.entry(0), Optional.empty(), ItemSet.NONE, named.without(last.items())));
+        return correct(who, certified, reversals, where);
+    }
+
+    /** Whether a brand moved goods in a partner's place. The swaps of workshops have such orders too. */
+    private static boolean isForPartners(Outbox.Certified record) {
+        return record.statements().stream()
+                        .anyMatch(one ->
+                                one instanceof ShipStatement ship && ship.from().isPresent())
+                && record.statements().stream().noneMatch(AssemblyStatement.class::isInstance);
+    }
+
+    private static Stream<String> entries(Outbox.Certified record) {
+        return IntStream.range(0, record.statements().size())
+                .mapToObj(index -> record.entry(index).toString());
+    }
+
+    private MovementPlan correct(
+            SignedInUser who,
+            Outbox.Certified certified,
+            List<CorrectionImpact> reversals,
+            Optional<PlaceInput> where) {
         List<EventGoods> goods =
                 reversals.stream().flatMap(one -> one.goods().stream()).toList();
-        List<SelectionBrandShare> shares = ownCertifiedEntryFinder.shares(self, certified, goods);
+        List<SelectionBrandShare> shares = ownCertifiedEntryFinder.shares(who.organisation(), certified, goods);
         if (shares.isEmpty()) {
             return MovementPlan.refused(
                     "", reversals.isEmpty() || !goods.isEmpty() ? "capture.not-correctable" : "capture.moved-on");
@@ -94,7 +134,7 @@ class CorrectionPlanner {
         }
         String party = named.shares().getFirst().party().id();
         LatestItemSteps last = unitOfWork.readDatabaseOf(
-                self, () -> movementQueries.lastSteps(SelectionBrandShare.itemsOf(named.shares())));
+                self, () -> new LatestItemSteps(movementQueries.journeys(SelectionBrandShare.itemsOf(named.shares()))));
         if (!last.allAre(step -> step.author().equals(party))) {
             return MovementPlan.refused("", "capture.moved-on");
         } else if (!last.allAre(isMeant(self, command))) {
@@ -112,8 +152,7 @@ class CorrectionPlanner {
     private Predicate<ItemJourneyStep> isMeant(OrganisationId self, CorrectGoodsCommand command) {
         Set<String> entries = command.submissions().stream()
                 .flatMap(id -> ownCertifiedEntryFinder.find(self, id).stream())
-                .flatMap(record -> IntStream.range(0, record.statements().size())
-                        .mapToObj(index -> record.entry(index).toString()))
+                .flatMap(CorrectionPlanner::entries)
                 .collect(Collectors.toSet());
         return command.submissions().isEmpty()
                 ? step -> step.act().equals(AuthorisableAct.SHIP.written()) && step.happenedAt() <= command.notAfter()
@@ -135,16 +174,11 @@ class CorrectionPlanner {
                     who,
                     eventRecorder.now(AuthorisableAct.CORRECT, where),
                     List.of(all),
-                    (share, details) -> statements(reversals, details));
+                    (share, details) -> reversals.stream()
+                            .flatMap(one -> one.statements(details).stream())
+                            .toList());
             return recorded instanceof RecordingResult.Waiting waiting ? waiting.without(movedOn(reversals)) : recorded;
         });
-    }
-
-    private static List<Statement> statements(List<CorrectionImpact> reversals, EventDetails details) {
-        return reversals.stream()
-                .<Statement>flatMap(
-                        one -> one.goods().map(goods -> new CorrectStatement(goods, one.entry(), details)).stream())
-                .toList();
     }
 
     private static List<ItemRangeOrUnit> movedOn(List<CorrectionImpact> reversals) {

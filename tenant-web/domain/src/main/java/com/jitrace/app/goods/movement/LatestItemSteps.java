@@ -5,6 +5,8 @@ import com.jitrace.app.goods.expected.ItemValueMap;
 import com.jitrace.app.goods.movement.step.MovementTimeLimits;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.MovementOnBehalfDetector;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.ChainEntryReference;
@@ -12,46 +14,98 @@ import com.jitrace.chain.entry.EventGoods;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
-/** The newest certified step of each of some items. */
-record LatestItemSteps(List<ItemValueMap.Part<Optional<ItemJourneyStep>>> parts) {
-    private static final Set<String> CORRECTABLE =
-            Set.of("release", "commission", "ship", "receive", "sell", "return", "cancel", "destroy");
-
+/**
+ * The newest certified step of each of some items.
+ *
+ * @param parts with their whole journeys, which tell whether a brand recorded the newest step for a partner
+ */
+record LatestItemSteps(List<ItemValueMap.Part<List<ItemJourneyStep>>> parts) {
     boolean allAre(Predicate<ItemJourneyStep> wanted) {
-        return parts.stream().allMatch(part -> part.value().filter(wanted).isPresent());
+        return that(wanted).parts.size() == parts.size();
     }
 
+    LatestItemSteps that(Predicate<ItemJourneyStep> wanted) {
+        return new LatestItemSteps(parts.stream()
+                .filter(part ->
+                        !part.value().isEmpty() && wanted.test(part.value().getLast()))
+                .toList());
+    }
+
+    ItemSet items() {
+        return ItemSet.ofItems(itemsOf(parts));
+    }
+
+    /** Each item must have a step. */
     boolean canBeCorrected(long now) {
-        return allAre(step ->
-                CORRECTABLE.contains(step.act()) && MovementTimeLimits.isRecent(Math.min(step.blockTime(), now), now));
+        return allAre(step -> MovementTimeLimits.isRecent(Math.min(step.blockTime(), now), now))
+                && parts.stream()
+                        .map(ItemValueMap.Part::value)
+                        .allMatch(way -> !new MovementOnBehalfDetector(way).isRestoration(way.size() - 1)
+                                && (ItemJourneyStep.CORRECTABLE_ACTS.contains(
+                                                way.getLast().act())
+                                        || !partner(way).isEmpty()));
     }
 
-    /** Empty if a step moved a unit of which these items are only a part. Each item must have a step. */
+    /** Empty if a step moved a unit of which these items are only a part. The steps must be correctable. */
     Optional<List<CorrectionImpact>> reversals(UnitRepository unitRepository) {
         List<CorrectionImpact> all = new ArrayList<>();
-        for (List<ItemValueMap.Part<Optional<ItemJourneyStep>>> ofEntry : IndependentStepGroup.grouped(
-                        parts, part -> part.value().orElseThrow().entry())
+        for (List<ItemValueMap.Part<List<ItemJourneyStep>>> alike : IndependentStepGroup.grouped(
+                        parts,
+                        part -> unit(part.value()).isEmpty()
+                                ? part.value().getLast().entry() + partner(part.value())
+                                : unit(part.value()))
                 .values()) {
-            ItemJourneyStep step = ofEntry.getFirst().value().orElseThrow();
-            List<BatchItems> items = ItemListJoiner.joined(ofEntry.stream().map(ItemValueMap.Part::items));
-            ChainEntryReference entry = ChainEntryReference.parse(step.entry());
-            if (step.viaUnit().isEmpty()) {
+            List<ItemJourneyStep> way = alike.getFirst().value();
+            List<BatchItems> items = itemsOf(alike);
+            if (unit(way).isEmpty()) {
                 ItemListJoiner.portions(items)
-                        .forEach(some -> all.add(new CorrectionImpact(
-                                entry, Optional.of(new EventGoods.Loose(some)), ItemSet.ofItems(some), ItemSet.NONE)));
-            } else if (unitRepository.contents(step.viaUnit()).stream()
+                        .forEach(some -> all.add(reversal(way, new EventGoods.Loose(some), some)));
+            } else if (unitRepository.contents(unit(way)).stream()
                             .mapToInt(row -> row.run().count())
                             .sum()
                     == ItemListJoiner.count(items)) {
-                all.add(new CorrectionImpact(
-                        entry, Optional.of(EventGoods.unit(step.viaUnit())), ItemSet.ofItems(items), ItemSet.NONE));
+                all.add(reversal(way, EventGoods.unit(unit(way)), items));
             } else {
                 return Optional.empty();
             }
         }
         return Optional.of(all);
+    }
+
+    /** A case that came back from a dealer's pallet was packed anew. It stays packed, and the correction names its receipt. */
+    private static CorrectionImpact reversal(List<ItemJourneyStep> way, EventGoods goods, List<BatchItems> items) {
+        ItemJourneyStep corrected = way.reversed().stream()
+                .filter(step -> ItemJourneyStep.CORRECTABLE_ACTS.contains(step.act()))
+                .findFirst()
+                .orElseThrow();
+        ItemState.Custody before = way.getLast().prior().custody();
+        Optional<CorrectionImpact.Restoration> restoration = Optional.of(partner(way))
+                .filter(partner -> !partner.isEmpty())
+                .filter(partner -> !before.custodian().equals(partner)
+                        || !before.addressee().isEmpty())
+                .map(partner -> new CorrectionImpact.Restoration(before.custodian(), partner));
+        return new CorrectionImpact(
+                ChainEntryReference.parse(corrected.entry()),
+                Optional.of(goods),
+                ItemSet.ofItems(items),
+                ItemSet.NONE,
+                restoration);
+    }
+
+    private static String partner(List<ItemJourneyStep> way) {
+        return new MovementOnBehalfDetector(way).partner(way.size() - 1);
+    }
+
+    /** The unit that the newest step moved or packed, or "". */
+    private static String unit(List<ItemJourneyStep> way) {
+        return way.getLast().packedIn().isEmpty()
+                ? way.getLast().viaUnit()
+                : way.getLast().packedIn();
+    }
+
+    private static List<BatchItems> itemsOf(List<ItemValueMap.Part<List<ItemJourneyStep>>> some) {
+        return ItemListJoiner.joined(some.stream().map(ItemValueMap.Part::items));
     }
 }

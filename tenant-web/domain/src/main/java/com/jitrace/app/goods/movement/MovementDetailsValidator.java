@@ -34,6 +34,7 @@ class MovementDetailsValidator {
     private final PartnerLookup partnerLookup;
     private final LotRepository lotRepository;
     private final SaleBeforeReturnValidator saleBeforeReturnValidator;
+    private final StepBeforeGoodsValidator stepBeforeGoodsValidator;
     private final ShipmentPreparer shipmentPreparer;
     private final OrganisationDirectory organisationDirectory;
 
@@ -43,10 +44,12 @@ class MovementDetailsValidator {
             PartnerLookup partnerLookup,
             LotRepository lotRepository,
             SaleBeforeReturnValidator saleBeforeReturnValidator,
+            StepBeforeGoodsValidator stepBeforeGoodsValidator,
             ShipmentPreparer shipmentPreparer,
             OrganisationDirectory organisationDirectory) {
         this.organisationDirectory = organisationDirectory;
         this.shipmentPreparer = shipmentPreparer;
+        this.stepBeforeGoodsValidator = stepBeforeGoodsValidator;
         this.databases = databases;
         this.partnerLookup = partnerLookup;
         this.lotRepository = lotRepository;
@@ -69,6 +72,7 @@ class MovementDetailsValidator {
         }
         shipmentPreparer.check(round);
         saleBeforeReturnValidator.refuseOlderSales(draft.self, round);
+        stepBeforeGoodsValidator.refuseEarlierSteps(draft, round);
     }
 
     private Optional<MovementRefusal> ofRelease(MovementDraft draft, PlannedStep one, MovementAction.Release release) {

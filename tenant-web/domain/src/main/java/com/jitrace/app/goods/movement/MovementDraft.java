@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.movement;
 
+import com.jitrace.app.goods.expected.ItemValueMap;
 import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
@@ -37,6 +38,9 @@ final class MovementDraft {
 
     /** The ids of the cases that replace those on pallets in transit, by the old ones. */
     final Map<String, String> repacked = new HashMap<>();
+
+    /** Of items that buyers bring back, the silent partners for which the brand had recorded the sales. */
+    final ItemValueMap<Optional<String>> reportedSellers = new ItemValueMap<>(Optional.empty());
 
     /** The stored and stated days of lots, by {@link #lotKey}. */
     final Map<String, LotDates> lotDays = new HashMap<>();

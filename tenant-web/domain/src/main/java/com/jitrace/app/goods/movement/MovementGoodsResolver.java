@@ -124,7 +124,7 @@ class MovementGoodsResolver {
         long at = step.at().orElse(now);
         if (at > now + AHEAD_MILLIS_MAX || !MovementTimeLimits.fits(Math.min(at, now), now, step.action())) {
             return Optional.of(new MovementRefusal(
-                    "at",
+                    MovementRefusal.TIME,
                     MovementTimeLimits.isLateReport(step.action()) ? "capture.reported-time" : "capture.time-window"));
         }
         return switch (step.action()) {

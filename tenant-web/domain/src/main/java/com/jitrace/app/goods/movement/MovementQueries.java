@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.movement;
 
+import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.expected.ItemValueMap;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
@@ -10,11 +11,12 @@ import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.IndexRanges;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Reads what planning a movement needs of the read model. */
@@ -32,12 +34,17 @@ class MovementQueries {
         this.itemRunRepository = itemRunRepository;
     }
 
-    LatestItemSteps lastSteps(List<BatchItems> items) {
-        ItemValueMap<Optional<ItemJourneyStep>> last = new ItemValueMap<>(Optional.empty());
-        items.forEach(some -> itemEventRepository
-                .near(some.batch(), ItemStateRun.Span.of(some), Long.MAX_VALUE)
-                .forEach(step -> last.put(step.ref(), step.first(), step.last(), Optional.of(step))));
-        return new LatestItemSteps(last.of(items));
+    /** The certified steps of these items, oldest first. */
+    List<ItemValueMap.Part<List<ItemJourneyStep>>> journeys(List<BatchItems> items) {
+        ItemValueMap<List<ItemJourneyStep>> journeys = new ItemValueMap<>(List.of());
+        ItemListJoiner.joined(items.stream())
+                .forEach(some -> itemEventRepository
+                        .near(some.batch(), ItemStateRun.Span.of(some), Long.MAX_VALUE)
+                        .forEach(step -> journeys.change(
+                                List.of(new BatchItems(step.ref(), IndexRanges.of(step.first(), step.last()))),
+                                way -> Stream.concat(way.stream(), Stream.of(step))
+                                        .toList())));
+        return journeys.of(items);
     }
 
     boolean hasAuthorisationToRelease() {

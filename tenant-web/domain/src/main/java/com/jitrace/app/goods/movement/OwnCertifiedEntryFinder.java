@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.AssignLotStatement;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Finds an organisation's own certified records, and the goods that they name. */
 @ApplicationScoped
@@ -52,6 +54,18 @@ class OwnCertifiedEntryFinder {
 
     Optional<Outbox.Certified> find(OrganisationId self, long submission) {
         return databases.inTransaction(self, () -> outbox.certified(submission));
+    }
+
+    /** The items that the record's entries named, also those in units. */
+    ItemSet items(OrganisationId self, Outbox.Certified certified) {
+        return databases.readOnly(
+                self,
+                () -> ItemSet.of(IntStream.range(0, certified.statements().size())
+                        .mapToObj(index ->
+                                readModelQueries.stepsOf(certified.entry(index).toString()))
+                        .flatMap(List::stream)
+                        .map(step -> new ItemSet.Stretch(step.ref(), new ItemStateRun.Span(step.first(), step.last())))
+                        .toList()));
     }
 
     /** One for each movement of the record that can be corrected. */

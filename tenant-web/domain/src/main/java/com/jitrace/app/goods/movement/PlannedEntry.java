@@ -42,6 +42,7 @@ import java.util.stream.Stream;
  * @param label the new number of that unit
  * @param pallet off which a shipped case is taken first
  * @param from the custodian in whose place the brand ships the goods, to their addressee or else to itself
+ * @param seller of a buyer's return, the partner for which the brand had recorded the sale, and to whose stock the goods go
  * @param record the act of the step, which a record may need entries of other acts for
  */
 record PlannedEntry(
@@ -52,6 +53,7 @@ record PlannedEntry(
         Optional<String> label,
         Optional<String> pallet,
         Optional<String> from,
+        Optional<String> seller,
         AuthorisableAct record) {
 
     /** The same for each business step, so that the chain does not tell competitors which it was. */
@@ -67,7 +69,7 @@ record PlannedEntry(
             Optional<PackingStatement.Contents> contents,
             Optional<String> label,
             Optional<String> pallet) {
-        this(action, event, share, contents, label, pallet, Optional.empty(), event.act());
+        this(action, event, share, contents, label, pallet, Optional.empty(), Optional.empty(), event.act());
     }
 
     /** The entries for steps that differ only in their goods and times. */
@@ -97,7 +99,9 @@ record PlannedEntry(
                                 first.documents.get(share.party().tenant()))
                         .map(StepPackValuesDocument::json);
                 EventRecorder.Event event = event(first, document);
-                if (first.action().forPartner()) {
+                if (first.action() instanceof MovementAction.Return && share.own()) {
+                    entries.addAll(new MovementOnBehalfEntries(draft, first.action(), event).ofReturn(share));
+                } else if (first.action().forPartner()) {
                     entries.addAll(new MovementOnBehalfEntries(draft, first.action(), event).of(share));
                 } else {
                     entries.add(new PlannedEntry(
@@ -171,7 +175,16 @@ record PlannedEntry(
                                 .toList();
             case MovementAction.Supply supply -> List.of(new SellStatement(goods, details));
             case MovementAction.Cancel cancel -> List.of(new CancelStatement(goods, details));
-            case MovementAction.Return back -> List.of(new ReturnStatement(goods, details));
+            case MovementAction.Return back ->
+                Stream.<Statement>concat(
+                                Stream.of(new ReturnStatement(goods, details)),
+                                seller.stream()
+                                        .map(partner -> new ShipStatement(
+                                                goods,
+                                                partner,
+                                                Optional.of(share.party().id()),
+                                                withoutPlace(details))))
+                        .toList();
             case MovementAction.PackStep step -> List.of(new ObserveStatement(goods, BUSINESS_STEP_KIND, details));
             case MovementAction.Unpredictable other -> throw new IllegalStateException("no entry records " + other);
         };
@@ -184,7 +197,7 @@ record PlannedEntry(
                 new ReceiveStatement(share.goods(), details));
     }
 
-    private static EventDetails withoutPlace(EventDetails details) {
+    static EventDetails withoutPlace(EventDetails details) {
         return new EventDetails(details.auth(), details.at(), Optional.empty(), Optional.empty());
     }
 

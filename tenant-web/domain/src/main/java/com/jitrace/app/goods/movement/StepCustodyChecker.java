@@ -3,6 +3,7 @@ package com.jitrace.app.goods.movement;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.custody.ChainRefusalPredictor;
 import com.jitrace.app.goods.custody.WholeUnitFinder;
+import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusal;
@@ -76,6 +77,11 @@ class StepCustodyChecker {
         if (!ofPartners.isEmpty()) {
             stepForPartnerCustodyCheck.check(draft, ofPartners);
         }
+        stepForPartnerCustodyCheck.findSellers(
+                draft,
+                round.accepted().stream()
+                        .filter(one -> one.action() instanceof MovementAction.Return)
+                        .toList());
     }
 
     private static void checkContents(PlannedStep one, String packer) {

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.custody.ChainRefusalPredictor;
+import com.jitrace.app.goods.expected.ItemValueMap;
 import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.outcome.MovementRefusal;
@@ -8,6 +9,9 @@ import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
+import com.jitrace.app.sync.readmodel.MovementOnBehalfDetector;
+import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -22,14 +26,20 @@ import java.util.stream.Stream;
 class StepForPartnerCustodyCheck {
     private final Databases databases;
     private final PartnerGoodsQueries queries;
+    private final MovementQueries movementQueries;
     private final ChainRulesVersion rules;
     private final IdGenerator idGenerator;
 
     @Inject
     StepForPartnerCustodyCheck(
-            Databases databases, PartnerGoodsQueries queries, ChainRulesVersion rules, IdGenerator idGenerator) {
+            Databases databases,
+            PartnerGoodsQueries queries,
+            MovementQueries movementQueries,
+            ChainRulesVersion rules,
+            IdGenerator idGenerator) {
         this.databases = databases;
         this.queries = queries;
+        this.movementQueries = movementQueries;
         this.rules = rules;
         this.idGenerator = idGenerator;
     }
@@ -52,6 +62,29 @@ class StepForPartnerCustodyCheck {
             }
         }
         numberNewCases(draft, steps);
+    }
+
+    /** Notes to whose stock these returns go. A partner that has begun to record takes its goods back itself. */
+    void findSellers(MovementDraft draft, List<PlannedStep> returns) {
+        List<BatchItems> items = SelectionBrandShare.itemsOf(returns.stream()
+                .flatMap(one -> one.goods.stream())
+                .filter(SelectionBrandShare::own)
+                .toList());
+        if (items.isEmpty()) {
+            return;
+        }
+        Map<String, List<ItemValueMap.Part<List<ItemJourneyStep>>>> bySeller = IndependentStepGroup.grouped(
+                databases.readOnly(draft.self, () -> movementQueries.journeys(items)),
+                part -> new MovementOnBehalfDetector(part.value()).reportedSeller());
+        Set<String> sellers =
+                bySeller.keySet().stream().filter(seller -> !seller.isEmpty()).collect(Collectors.toSet());
+        if (!sellers.isEmpty()) {
+            databases
+                    .readOnly(draft.self, () -> queries.silentAmong(sellers))
+                    .forEach(seller -> bySeller.getOrDefault(seller, List.of())
+                            .forEach(part -> draft.reportedSellers.put(
+                                    part.ref(), part.first(), part.last(), Optional.of(seller))));
+        }
     }
 
     private static void check(MovementDraft draft, PlannedStep one, SelectionBrandShare share, Set<String> silent) {

@@ -20,6 +20,9 @@ public record MovementRefusal(
         Optional<MovementObstacle> blocked,
         Optional<UnauthorisedRegion> region,
         List<Object> arguments) {
+    /** The subject of a refused time. It is the name of a field for programs, and means nothing to people. */
+    public static final String TIME = "at";
+
     public MovementRefusal {
         arguments = List.copyOf(arguments);
     }

@@ -60,6 +60,8 @@ public enum MovementRefusalReason {
     OTHER_PRINTED_LOT,
     /** They were returned after the time of the sale that is to be recorded. */
     RETURNED_LATER,
+    /** The step is dated before their first day, which is {@link MovementObstacle#other}. */
+    NOT_MADE_YET,
     /** Their receiver reported them as damaged. */
     DAMAGED,
     /** They failed their specification at a receiving gate, and nobody has let them in. */

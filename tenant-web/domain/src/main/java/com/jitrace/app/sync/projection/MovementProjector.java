@@ -109,6 +109,7 @@ final class MovementProjector {
     /** The addressee from which a brand takes goods back stays their holder in its own read model, so that it sees the brand's receipt. */
     private boolean takesBackFromUs(ShipStatement ship, ItemState state) {
         return ship.from().filter(ship.to()::equals).isPresent()
+                && ship.to().equals(journal.line().author())
                 && journal.isOwn(state.addressee())
                 && !journal.isOwn(ship.to());
     }

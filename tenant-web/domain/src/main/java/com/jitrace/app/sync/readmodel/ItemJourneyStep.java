@@ -6,11 +6,16 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Table;
 import java.io.Serializable;
 import java.util.List;
+import java.util.Set;
 
 /** A step in the journey of a run of items: what one entry did to them. */
 @Entity
 @Table(name = "rm_event")
 public class ItemJourneyStep {
+    /** The acts that a correction can undo. */
+    public static final Set<String> CORRECTABLE_ACTS =
+            Set.of("release", "commission", "ship", "receive", "sell", "return", "cancel", "destroy");
+
     /** Index of the entry in the log, and the number of the run within the entry. */
     @Embeddable
     public record Id(long leafIndex, int part) implements Serializable {}

@@ -86,10 +86,9 @@ public record ItemState(String status, Custody custody, String region, String un
         return new ItemState(SOLD, custody, soldRegion, "", lot);
     }
 
-    /** The state before an entry, for a correction. An item that the entry took out of a unit stays out of it, with its present custodian. */
+    /** The state before an entry, for a correction. An item that the entry took out of a unit stays out of it, with its present custodian and no addressee. */
     public ItemState asBefore(ItemState prior) {
-        Custody back =
-                prior.unit.isEmpty() ? prior.custody : new Custody(custodian(), prior.addressee(), prior.place());
+        Custody back = prior.unit.isEmpty() ? prior.custody : new Custody(custodian(), "", prior.place());
         return new ItemState(prior.status, back, prior.region, unit, prior.lot);
     }
 }

@@ -20,8 +20,6 @@ import java.util.stream.Stream;
 @Dependent
 public class JourneyGrouper {
     private static final int SPANS_PER_QUERY_MAX = 200;
-    private static final Set<String> CORRECTABLE =
-            Set.of("release", "commission", "ship", "receive", "sell", "return", "cancel", "destroy");
 
     /**
      * @param run the items, with the present state of the first
@@ -145,7 +143,7 @@ public class JourneyGrouper {
         for (int i = 0; i < journey.size(); i++) {
             ItemJourneyStep event = journey.get(i);
             boolean takenBack = i + 1 < journey.size()
-                    && CORRECTABLE.contains(event.act())
+                    && ItemJourneyStep.CORRECTABLE_ACTS.contains(event.act())
                     && journey.get(i + 1).act().equals("correct")
                     && journey.get(i + 1).author().equals(event.author());
             if (!takenBack && !event.act().equals("correct")) {

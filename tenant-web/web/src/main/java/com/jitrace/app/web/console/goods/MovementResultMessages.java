@@ -78,7 +78,9 @@ public class MovementResultMessages {
     private String sentence(MovementRefusal refusal) {
         return refusal.blocked()
                 .map(blocked -> sentence(refusal, blocked))
-                .orElseGet(() -> (refusal.subject().isEmpty() ? "" : consolePageContext.items(refusal.subject()) + ": ")
+                .orElseGet(() -> (List.of("", MovementRefusal.TIME).contains(refusal.subject())
+                                ? ""
+                                : consolePageContext.items(refusal.subject()) + ": ")
                         + refusal.sentence(consolePageContext.text()));
     }
 

@@ -25,6 +25,7 @@ import com.jitrace.chain.proof.CheckpointSigners;
 import com.jitrace.chain.proof.LooseJsonReader;
 import com.jitrace.chain.proof.PrintedItemLabel;
 import com.jitrace.chain.proof.VerdictProofVerifier;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
@@ -121,8 +122,9 @@ class PartnerStepsIT {
     void aReportedSaleKeepsItsDayAndCountsForItsDealer() {
         BRAND.admin.record("shipments", bottles.items(0, 5).and("to", SHANTOU));
         BRAND.admin.record("shipments", bottles.items(6, 11).and("to", SHENZHEN));
+        APPLICATION.clock().move(Duration.ofDays(5));
         Map<String, Long> before = salesOfTheMonth();
-        LocalDate day = TimeZones.day(APPLICATION.clock().millis(), "CN-GD").minusDays(20);
+        LocalDate day = TimeZones.day(APPLICATION.clock().millis(), "CN-GD").minusDays(4);
         String file = BRAND.user
                 .csv(
                         "imports?act=partner-sale&zone=Asia/Shanghai",
@@ -239,6 +241,7 @@ class PartnerStepsIT {
         TestPartner workshop = BRAND.newPartner("Workshop");
         workshop.authorise(TestPartner.scope("receive"));
         BRAND.admin.record("shipments", bottles.items(0, 1).and("to", SHANTOU));
+        APPLICATION.clock().move(Duration.ofDays(1));
         LocalDate today = TimeZones.day(APPLICATION.clock().millis(), "CN-GD");
         Body sale = Body.of("code", bottles.code(0))
                 .and("day", today.minusDays(1).toString())

@@ -110,7 +110,8 @@ class LateSalesOfStoppedGoodsIT {
         String dealer = BRAND.admin.certified(admitted).getString("party");
         BRAND.admin.record("shipments", milk.all().and("to", dealer));
         recall(0, 0);
-        Instant sold = APPLICATION.clock().instant().minus(Duration.ofDays(30));
+        Instant sold = APPLICATION.clock().instant();
+        APPLICATION.clock().move(Duration.ofDays(4));
 
         BRAND.user.record("partner-sales", now(milk.items(0, 1)).and("at", sold.toString()));
 
