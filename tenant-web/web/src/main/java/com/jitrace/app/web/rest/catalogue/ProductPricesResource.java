@@ -1,4 +1,7 @@
 package com.jitrace.app.web.rest.catalogue;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.GET;
 import com.jitrace.app.text.Texts;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import com.jitrace.app.organisation.account.Role;
