@@ -55,6 +55,14 @@ class RuleFormsTest {
     }
 
     @Test
+    void theStepsThatVoidATestSayWhetherTheItemLosesAPartOrIsThePart() {
+        PackRuleWording wording = new PackRuleWording(FILE, PRODUCTS, Texts.in(Language.ENGLISH));
+
+        assertThat(wording.point("take-out")).contains("this item out of");
+        assertThat(wording.point("disassemble")).contains("a part out of this item");
+    }
+
+    @Test
     void eachRowAndEachFaultHasWordsInBothLanguages() {
         for (Language language : Language.CONSOLE) {
             Texts texts = Texts.in(language);
