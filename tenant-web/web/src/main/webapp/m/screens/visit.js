@@ -48,7 +48,7 @@ async function smaller(file) {
   return new Promise(done => canvas.toBlob(done, 'image/jpeg', 0.9));
 }
 
-function saved(screen, key, { alert, photos = 0 }) {
+function saved(screen, key, { alert, photos = 0 }, worker) {
   async function addPhoto(file) {
     await ask(`alerts/${alert}/photos`, await smaller(file), { ...SESSION, headers: { 'Content-Type': 'image/jpeg' } });
     await write(key, { alert, photos: photos + 1 });
@@ -57,7 +57,9 @@ function saved(screen, key, { alert, photos = 0 }) {
   screen.show(
     answer('blue', say('visit.saved', alert), text('visit.photos', photos)),
     filePicker('visit.photo', 'image/*', addPhoto),
-    link('visit.case', '/console/case.xhtml?id=' + alert, '.plain'),
+    worker.onlyVisits
+      ? link('visit.dealers', '/console/dealers.xhtml', '.plain')
+      : link('visit.case', '/console/case.xhtml?id=' + alert, '.plain'),
     button('visit.next', () => write(key, null).then(screen.again)),
   );
 }
@@ -118,6 +120,6 @@ export async function visit(screen) {
   }
   const key = 'visit ' + worker.account;
   const draft = await read(key);
-  if (draft) return (draft.alert ? saved : scanning)(screen, key, draft);
+  if (draft) return (draft.alert ? saved : scanning)(screen, key, draft, worker);
   screen.show(card('visit.where', await placeForm(place => write(key, { id: crypto.randomUUID(), place, shelf: [] }).then(screen.again))));
 }

@@ -192,6 +192,7 @@ export async function work(screen, act) {
   const worker = (await signedIn().catch(expecting('OFFLINE', 'UNAVAILABLE', 'NOT_SIGNED_IN'))) || (await read('worker')),
     place = await read('workplace');
   if (!worker) return screen.show(card('', text('work.who'), signIn(), button('work.signed-in', screen.again, '.plain')));
+  if (worker.onlyVisits) return screen.go('#visit');
   renewRecalls();
   const further = [worker.visits && link('visit', '#visit', '.plain'), link('drive', '#drive', '.plain')];
   if (!place || act === 'place')

@@ -35,8 +35,15 @@ class EveryPageIT {
     private static final boolean WIDE = TestSize.of("pages.wide", 0, 1, 0) == 1;
     private static final List<Integer> WIDTHS = chosen(1280, 390);
     private static final Path SHOTS = Path.of("target/screenshots");
-    private static final List<String> ROLES =
-            List.of("brand-admin", "brand-user", "distributor", "supplier", "brand-clerk", "operator", "auditor");
+    private static final List<String> ROLES = List.of(
+            "brand-admin",
+            "brand-user",
+            "distributor",
+            "supplier",
+            "brand-clerk",
+            "operator",
+            "auditor",
+            "baijiu-salesperson");
 
     /** Links to pages that stand in no menu. */
     private static final String FURTHER = Stream.of(
@@ -168,6 +175,11 @@ class EveryPageIT {
     @Test
     void aRoleGetsOnlyItsPages() throws IOException {
         new PageAddressesWalk(site).askForPagesOfOtherRoles();
+    }
+
+    @Test
+    void aSalespersonReadsNoOtherDealerOnAnyPage() throws IOException {
+        new PageAddressesWalk(site).askAsSalesperson();
     }
 
     private void walk(String role, Page page, List<String> outsideTheMenu) {

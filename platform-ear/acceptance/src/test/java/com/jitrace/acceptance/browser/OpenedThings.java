@@ -70,6 +70,9 @@ record OpenedThings(SharedSite site) {
     }
 
     List<String> addresses(String role, Desk desk) {
+        if (role.equals("baijiu-salesperson")) {
+            return List.of();
+        }
         List<String> addresses = new ArrayList<>(
                 List.of("/console/search.xhtml?q=an", "/console/confirm.xhtml", "/console/restore.xhtml"));
         if (List.of("brand-admin", "brand-user", "distributor").contains(role)) {

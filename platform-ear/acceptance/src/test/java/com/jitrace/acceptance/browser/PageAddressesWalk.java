@@ -2,16 +2,19 @@ package com.jitrace.acceptance.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.acceptance.Running;
 import com.jitrace.acceptance.SharedSite;
 import com.jitrace.acceptance.SignInForm;
 import com.jitrace.acceptance.Team;
 import com.jitrace.acceptance.browser.OrganisationClient.Kind;
+import com.jitrace.chain.bench.Client;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -103,6 +106,33 @@ record PageAddressesWalk(SharedSite site) {
                     .as(page)
                     .isEqualTo(403);
         }
+    }
+
+    /** Asks for each console page of the isolation matrix, and for the exports of the open one. The dealer in Shenzhen is not theirs. */
+    void askAsSalesperson() throws IOException {
+        String party = Client.row(Client.of(site, "baijiu-admin").get("/api/v1/partners"), "name", "深圳示例商贸")
+                .getString("party");
+        String query = "?dealer=" + party + "&partner=" + party + "&with=" + party + "&id=1";
+        Map<String, String> session = signIn("baijiu-salesperson");
+        for (String line :
+                Files.readAllLines(Running.root().resolve("tenant-web/web/src/test/resources/isolation-matrix.csv"))) {
+            String[] row = line.split(",", -1);
+            if (row[0].startsWith("/console/") && !row[2].equals("ANYONE")) {
+                HttpResponse<String> answer = get(session, row[0] + query);
+                assertThat(answer.body()).as(line).doesNotContain("深圳示例商贸");
+                assertThat(answer.statusCode())
+                        .as(line)
+                        .isIn(row[2].matches("SIGNED_IN|SALESPERSON") ? List.of(200, 303) : List.of(303, 403));
+            }
+        }
+        for (String address : List.of("", "?export=dealers.csv", "?export=alerts.csv")) {
+            assertThat(get(session, "/console/dealers.xhtml" + address).body())
+                    .as(address)
+                    .contains("汕头示例商贸")
+                    .doesNotContain("深圳示例商贸");
+        }
+        assertThat(get(session, "/console/home.xhtml").headers().firstValue("Location"))
+                .contains("/console/dealers.xhtml");
     }
 
     private Map<String, String> signIn(String role) {

@@ -19,7 +19,7 @@ class RestoreNotifications {
     }
 
     private static Notifier.Message message(InstallationRestoredEvent restored) {
-        return NotificationRecipients.roles(Role.values())
+        return new NotificationRecipients.WithRoles(Role.withoutSalesperson())
                 .get("security.restored", MinuteFormat.of(restored.backupAt()), "/console/restore.xhtml");
     }
 }

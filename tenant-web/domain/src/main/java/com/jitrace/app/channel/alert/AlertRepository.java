@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -106,6 +107,20 @@ public class AlertRepository {
                 kind.name(),
                 since,
                 List.of(Alert.ENDED, "EXPLAINED"));
+    }
+
+    /** The open alerts that name one of these partners, strongest first. An alert that withholds its partner is not among them. */
+    public List<Alert> openOfPartners(Collection<String> parties) {
+        return open(Sql.of("a.partner IN (?) ORDER BY ?", parties, Sql.of(AlertFilter.Order.STRONGEST.columns)));
+    }
+
+    public void setSalesperson(long id, String account) {
+        Sql.of("UPDATE alert SET salesperson_id = ? WHERE id = ?", account, id).execute(session);
+    }
+
+    public boolean isOpenVisitOf(long id, String salesperson) {
+        return !open(Sql.of("a.id = ? AND a.salesperson_id = ?", id, salesperson))
+                .isEmpty();
     }
 
     /** @param account or "" for nobody */

@@ -55,6 +55,17 @@ public record CaseItemGroup(
         places = List.copyOf(places);
     }
 
+    /** The sender may be another dealer. */
+    public CaseItemGroup withoutSender() {
+        return new CaseItemGroup(
+                items,
+                caseNumber,
+                palletNumber,
+                new Shipment(shipment.at(), "", shipment.order(), shipment.despatch()),
+                places,
+                holder);
+    }
+
     public int count() {
         return items.last() - items.first() + 1;
     }

@@ -99,7 +99,13 @@ public class CaseworkService {
     }
 
     /** Keeps only the pixels of an upload. The same photo is added once. Throws {@link com.jitrace.app.limit.NoFreeSlotException} when too many come at once. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SALESPERSON})
     public CaseStepResult addPhoto(long id, byte[] upload, String caption) {
+        SignedInUser who = unitOfWork.user();
+        if (who.has(Role.SALESPERSON)
+                && !unitOfWork.inTransaction(() -> alertRepository.isOpenVisitOf(id, who.accountId()))) {
+            return CaseStepResult.NOT_FOUND;
+        }
         Optional<ReencodedPhoto> photo =
                 caption.length() > CAPTION_CHARACTERS_MAX ? Optional.empty() : ReencodedPhoto.of(upload);
         if (photo.isEmpty()) {

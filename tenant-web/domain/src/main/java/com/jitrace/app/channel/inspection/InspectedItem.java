@@ -6,15 +6,17 @@ import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.mark.GoodsMarkKind;
+import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.text.Texts;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * What the record says of a code that a seller offers.
  *
- * @param item empty unless the brand issued the code
- * @param line its holder and shipment
+ * @param item empty unless the brand issued the code, and for a salesperson
+ * @param line its holder and shipment; a salesperson gets it only for their own dealers
  */
 public record InspectedItem(
         String scanned, Sign sign, String product, Optional<CheckedItem> item, Optional<CaseItemGroup> line) {
@@ -62,6 +64,19 @@ public record InspectedItem(
         };
     }
 
+    /** Without what names another dealer: the holder and the shipment unless the holder is one of these, and always the sender. */
+    InspectedItem forSalesperson(List<PartnerDirectoryEntry> dealers) {
+        boolean own = item.filter(known -> dealers.stream()
+                        .anyMatch(dealer -> dealer.party().equals(known.way().holder())))
+                .isPresent();
+        return new InspectedItem(
+                scanned,
+                sign,
+                product,
+                Optional.empty(),
+                line.filter(any -> own).map(CaseItemGroup::withoutSender));
+    }
+
     /** Testers and the parts of sets are on honest shelves too. */
     public boolean isSuspect() {
         return sign != Sign.FITS && sign != Sign.TESTER && sign != Sign.PART && sign != Sign.HIDDEN_CODE;
@@ -75,6 +90,6 @@ public record InspectedItem(
                                 "visit.shipped",
                                 known.holder(),
                                 known.shipment().in(text)))
-                .orElse("");
+                .orElse(product.isEmpty() ? "" : text.say("visit.not-your-dealer"));
     }
 }

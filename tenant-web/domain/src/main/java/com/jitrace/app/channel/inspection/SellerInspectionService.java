@@ -21,6 +21,8 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.HiddenCodeUrl;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.partner.DealerAssignments;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -36,7 +38,7 @@ import java.util.stream.Stream;
 
 /** Looks up codes for a person of the brand without counting a check, and keeps a visit as a case. */
 @ApplicationScoped
-@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SALESPERSON})
 public class SellerInspectionService {
     private static final int QUOTED_CODES_MAX = 10;
     private static final int QUOTED_CHARACTERS_MAX = 120;
@@ -55,6 +57,7 @@ public class SellerInspectionService {
     private final AlertRepository alertRepository;
     private final SellerVisitItemQueries sellerVisitItemQueries;
     private final CaseTimelineRepository caseTimelineRepository;
+    private final DealerAssignments dealerAssignments;
 
     @Inject
     SellerInspectionService(
@@ -64,7 +67,8 @@ public class SellerInspectionService {
             AlertRecorder alertRecorder,
             AlertRepository alertRepository,
             SellerVisitItemQueries sellerVisitItemQueries,
-            CaseTimelineRepository caseTimelineRepository) {
+            CaseTimelineRepository caseTimelineRepository,
+            DealerAssignments dealerAssignments) {
         this.unitOfWork = unitOfWork;
         this.verdictService = verdictService;
         this.codeLookup = codeLookup;
@@ -72,6 +76,7 @@ public class SellerInspectionService {
         this.alertRepository = alertRepository;
         this.sellerVisitItemQueries = sellerVisitItemQueries;
         this.caseTimelineRepository = caseTimelineRepository;
+        this.dealerAssignments = dealerAssignments;
     }
 
     /**
@@ -79,6 +84,12 @@ public class SellerInspectionService {
      * @param city or ""
      */
     public InspectedItem lookUp(String scanned, String place, String city) {
+        SignedInUser who = unitOfWork.user();
+        InspectedItem item = inspect(scanned, place, city);
+        return who.has(Role.SALESPERSON) ? item.forSalesperson(dealerAssignments.dealersOf(who)) : item;
+    }
+
+    private InspectedItem inspect(String scanned, String place, String city) {
         return codeLookup
                 .read(unitOfWork.user().organisation(), scanned)
                 .filter(code -> isIssued(code, HiddenCodeUrl.read(scanned)))
@@ -115,7 +126,7 @@ public class SellerInspectionService {
                 Optional.of(unitOfWork.inTransaction(() -> sellerVisitItemQueries.line(item))));
     }
 
-    /** Opens a case, and gives it to the signed-in person. */
+    /** Opens a case, and gives it to the signed-in person. A salesperson cannot read cases, so theirs waits for a colleague. */
     public Outcome record(SellerInspection visit) {
         Optional<String> fault = visit.fault();
         if (fault.isPresent()) {
@@ -124,13 +135,17 @@ public class SellerInspectionService {
         // a link and its typed code are one item
         Map<Object, InspectedItem> shelf = new LinkedHashMap<>();
         for (String code : visit.codes()) {
-            InspectedItem one = lookUp(code, visit.place(), visit.city());
+            InspectedItem one = inspect(code, visit.place(), visit.city());
             shelf.putIfAbsent(one.line().<Object>map(CaseItemGroup::items).orElse(code), one);
         }
         AlertFinding finding = finding(visit, List.copyOf(shelf.values()));
         return new Opened(unitOfWork.inTransaction(() -> {
             long id = alertRecorder.raise(finding).orElseThrow().id();
-            alertRepository.assign(id, unitOfWork.user().accountId(), unitOfWork.now());
+            if (unitOfWork.user().has(Role.SALESPERSON)) {
+                alertRepository.setSalesperson(id, unitOfWork.user().accountId());
+            } else {
+                alertRepository.assign(id, unitOfWork.user().accountId(), unitOfWork.now());
+            }
             sellerVisitItemQueries.add(id, items(shelf.values().stream()));
             items(shelf.values().stream().filter(one -> visit.bought() || one.isSuspect()))
                     .forEach(item -> alertRepository.addCode(id, item.ref(), item.index()));

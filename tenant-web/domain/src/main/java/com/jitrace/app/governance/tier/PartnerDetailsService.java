@@ -1,6 +1,8 @@
 package com.jitrace.app.governance.tier;
 
+import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.PersonDirectory;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
@@ -19,9 +21,11 @@ import java.util.Optional;
 public class PartnerDetailsService {
     private final UnitOfWork unitOfWork;
     private final PartnerRepository partners;
+    private final AccountService accountService;
 
     @Inject
-    PartnerDetailsService(UnitOfWork unitOfWork, PartnerRepository partners) {
+    PartnerDetailsService(UnitOfWork unitOfWork, PartnerRepository partners, AccountService accountService) {
+        this.accountService = accountService;
         this.unitOfWork = unitOfWork;
         this.partners = partners;
     }
@@ -45,5 +49,10 @@ public class PartnerDetailsService {
                 return faults;
             });
         });
+    }
+
+    /** Those whom a partner's details can name as its salesperson. */
+    public PersonDirectory people() {
+        return accountService.people(unitOfWork.user().organisation());
     }
 }

@@ -45,7 +45,8 @@ public class ListExportService {
         Role.DISTRIBUTOR,
         Role.SUPPLIER,
         Role.CLERK,
-        Role.AUDITOR
+        Role.AUDITOR,
+        Role.SALESPERSON
     })
     public void log(String fileName) {
         securityLog.record(unitOfWork.user(), SecurityEvent.Kind.EXPORT, fileName);

@@ -19,7 +19,7 @@ record AccountRoster(Organisation.Kind kind, List<Place> places) {
     static Set<Role> rolesOf(Organisation.Kind kind) {
         return switch (kind) {
             case OPERATOR -> Set.of(Role.OPERATOR, Role.AUDITOR);
-            case BRAND -> Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR);
+            case BRAND -> Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR, Role.SALESPERSON);
             case PARTNER -> Set.of(Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR);
         };
     }
@@ -35,6 +35,9 @@ record AccountRoster(Organisation.Kind kind, List<Place> places) {
         boolean alsoForOthers = roles.contains(Role.BRAND_ADMIN) || roles.contains(Role.BRAND_USER);
         if (roles.isEmpty() || !(alsoForOthers ? withPartnerRoles(kind) : rolesOf(kind)).containsAll(roles)) {
             return Optional.of("team.roles-bad");
+        }
+        if (roles.contains(Role.SALESPERSON) && roles.size() > 1) {
+            return Optional.of("team.salesperson-alone");
         }
         return roles.contains(Role.AUDITOR) && roles.size() > 1 ? Optional.of("team.auditor-alone") : Optional.empty();
     }

@@ -246,6 +246,11 @@ public class AccountService {
         return enabled(organisation, account -> account.roles().stream().anyMatch(roles::contains));
     }
 
+    public PersonDirectory people(OrganisationId organisation) {
+        return new PersonDirectory(
+                databases.inControlTransaction(() -> accountRepository.ofOrganisation(organisation)));
+    }
+
     /** The ids of an organisation's enabled administrators. */
     public List<String> administrators(OrganisationId organisation) {
         return enabled(organisation, Account::leads);

@@ -43,7 +43,8 @@ public class OwnPasswordService {
         Role.DISTRIBUTOR,
         Role.SUPPLIER,
         Role.CLERK,
-        Role.AUDITOR
+        Role.AUDITOR,
+        Role.SALESPERSON
     })
     public Optional<String> changePassword(String old, String wanted) {
         SignedInUser who = user.required();

@@ -1,6 +1,8 @@
 package com.jitrace.app.organisation.notification;
 
+import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -10,6 +12,7 @@ import java.util.List;
 
 /** Reads the signed-in user's notifications. */
 @ApplicationScoped
+@Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
 public class UserNotificationReader {
     public static final int ROWS_MAX = 50;
 

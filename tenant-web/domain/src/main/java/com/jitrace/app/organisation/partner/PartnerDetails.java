@@ -1,7 +1,9 @@
 package com.jitrace.app.organisation.partner;
 
 import com.jitrace.app.text.SpellingNormaliser;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What a brand notes about a partner; no partner sees it. Each text is one line, and may be "". */
 public record PartnerDetails(String number, String contact, String phone, String address, String salesperson) {
@@ -18,6 +20,14 @@ public record PartnerDetails(String number, String contact, String phone, String
 
     private static String line(String text) {
         return BLANKS.matcher(text).replaceAll(" ").strip();
+    }
+
+    /** The names or sign-in names in {@code salesperson}. A plain comma separates none, because of names like "Doe, Jane". */
+    public List<String> salespeople() {
+        return Stream.of(salesperson.split("[;；、，/]"))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .toList();
     }
 
     /** These, with the stored ones in place of those that are empty. */

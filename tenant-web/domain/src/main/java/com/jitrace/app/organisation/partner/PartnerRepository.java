@@ -42,15 +42,17 @@ public class PartnerRepository {
 
     /** From the cache, unless a transaction is open. */
     public PartnerDirectory directory() {
-        return cache.get(
-                DIRECTORY,
-                List.of(),
-                () -> new PartnerDirectory(Sql.of(
-                                "SELECT party_id, name, parent, number, contact, phone, address, salesperson FROM partner ORDER BY party_id")
-                        .list(session, Stored.class)
-                        .stream()
-                        .map(Stored::entry)
-                        .toList()));
+        return cache.get(DIRECTORY, List.of(), () -> new PartnerDirectory(entries()));
+    }
+
+    /** Without the cache, and in no useful order. */
+    List<PartnerDirectoryEntry> entries() {
+        return Sql.of(
+                        "SELECT party_id, name, parent, number, contact, phone, address, salesperson FROM partner ORDER BY party_id")
+                .list(session, Stored.class)
+                .stream()
+                .map(Stored::entry)
+                .toList();
     }
 
     /** Without the cache, so also for a partner that another web node has just added. */

@@ -49,13 +49,17 @@ public record IdentityProvider(
                 : List.of(setting);
     }
 
-    /** An auditor has no other role. */
+    /** A salesperson or an auditor has no other role. */
     Set<Role> roles(List<String> memberOf) {
         Set<Role> roles = groups.entrySet().stream()
                 .filter(one -> !Collections.disjoint(memberOf, members(one.getValue())))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
-        return roles.contains(Role.AUDITOR) ? Set.of(Role.AUDITOR) : roles;
+        return Stream.of(Role.SALESPERSON, Role.AUDITOR)
+                .filter(roles::contains)
+                .findFirst()
+                .map(Set::of)
+                .orElse(roles);
     }
 
     IdentityProvider withSecret(String other) {

@@ -12,9 +12,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Auditors can read everything but change only their own password. */
+/** Auditors can read everything but change only their own password, and which of their news they have seen. */
 class AuditorTest {
-    private static final Set<String> CHANGES = Set.of("OwnPasswordService.changePassword");
+    private static final Set<String> CHANGES =
+            Set.of("OwnPasswordService.changePassword", "UserNotificationReader.seen");
     private static final Set<String> READ_ONLY_VERBS = Set.of("GET", "HEAD");
 
     @Test
@@ -60,6 +61,7 @@ class AuditorTest {
                         "result",
                         "waitingFor",
                         "unseen",
+                        "unseenBefore",
                         "versions",
                         "stock",
                         "incoming",

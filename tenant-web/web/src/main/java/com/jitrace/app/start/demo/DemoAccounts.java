@@ -52,7 +52,10 @@ class DemoAccounts {
     void issueKeys(DemoFile demo) {
         for (DemoFile.SignIn signIn : demo.signIns) {
             if (demo.keys.stream().noneMatch(key -> key.role().equals(signIn.role()))
-                    && accountService.byLogin(signIn.user()).isPresent()) {
+                    && accountService
+                            .byLogin(signIn.user())
+                            .filter(who -> !who.has(Role.SALESPERSON))
+                            .isPresent()) {
                 demo.keys.add(new DemoFile.Key(
                         signIn.role(), apiKeyIssuer.issue(signIn.user(), "demo", DemoDataSeeder.VALID)));
             }

@@ -11,6 +11,7 @@ import java.util.Set;
 @ApplicationScoped
 class DemoDistillery {
     static final String ADMIN = "baijiu-admin";
+    static final String SALESPERSON = "baijiu-salesperson";
     static final String DIVERTED = "DIVERTED";
     static final String GIFT = "GIFT";
     static final String IN_SHOP = "IN_SHOP";
@@ -33,6 +34,7 @@ class DemoDistillery {
     void make(DemoFile demo, Organisation brand, DemoGoodsJourney.ChainWait done) {
         accounts.open(demo, brand.id(), ADMIN, Set.of(Role.BRAND_ADMIN, Role.BRAND_USER));
         accounts.open(demo, brand.id(), ADMIN + "-2", Set.of(Role.BRAND_ADMIN, Role.BRAND_USER));
+        accounts.open(demo, brand.id(), SALESPERSON, Set.of(Role.SALESPERSON));
         String ref = accounts.as(ADMIN + "@demo", () -> goods.supplyDealers(brand, done));
         List<String[]> rows = demoCodeExport.lines(ADMIN, ref, accounts::as, done);
         checks.store(brand.id(), rows.stream().map(row -> row[2]).toList());

@@ -8,6 +8,7 @@ import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
 import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -63,7 +64,12 @@ class DemoDistilleryGoods {
                         DISTILLERY)),
                 done);
         for (DemoDealer dealer : DemoDealer.ALL) {
-            String party = silent.partner(brand.id(), dealer.name(), dealer.city(), done);
+            String party = silent.partner(
+                    brand.id(),
+                    dealer.name(),
+                    dealer.city(),
+                    PartnerDetails.typed("", "", "", "", dealer.salesperson()),
+                    done);
             GoodsSelection.Range goods = new GoodsSelection.Range(ref, dealer.firstBottle(), dealer.lastBottle());
             silent.deliver(brand.id(), party, ref, new ShipGoodsCommand(goods, party, DISTILLERY), done);
         }

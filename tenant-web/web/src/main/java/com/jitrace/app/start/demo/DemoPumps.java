@@ -6,6 +6,7 @@ import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -60,7 +61,7 @@ class DemoPumps {
     /** Returns their batch. */
     private String release(Organisation brand, DemoGoodsJourney.ChainWait done) {
         ownRules.publish(brand.id(), "pump-rules.json", done);
-        silent.partner(brand.id(), DEALER, "DE", done);
+        silent.partner(brand.id(), DEALER, "DE", PartnerDetails.NONE, done);
         String pump = products.product(brand, 9, "Process pump P24", Map.of("x.test-bar", "24"), done)
                 .id();
         String ref = DemoGoodsJourney.order(codeOrderService, brand.id(), pump, PUMPS, done);

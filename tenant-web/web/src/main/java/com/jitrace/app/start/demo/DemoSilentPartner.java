@@ -8,6 +8,7 @@ import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.governance.tier.AuthorisationPreset;
 import com.jitrace.app.governance.tier.PartnerAdmissionService;
 import com.jitrace.app.governance.tier.PartnerForm;
+import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -42,7 +43,7 @@ class DemoSilentPartner {
 
     /** Call it as the brand's administrator. */
     void supply(OrganisationId brand, String ref, DemoGoodsJourney.ChainWait done) {
-        String party = partner(brand, NAME, "ES", done);
+        String party = partner(brand, NAME, "ES", PartnerDetails.NONE, done);
         deliver(
                 brand,
                 party,
@@ -56,12 +57,13 @@ class DemoSilentPartner {
     }
 
     /** The party of such a distributor, which is admitted unless it is there. */
-    String partner(OrganisationId brand, String name, String places, DemoGoodsJourney.ChainWait done) {
+    String partner(
+            OrganisationId brand, String name, String places, PartnerDetails details, DemoGoodsJourney.ChainWait done) {
         return partnerLookup.all(brand).stream()
                 .filter(known -> known.name().equals(name))
                 .map(PartnerDirectoryEntry::party)
                 .findFirst()
-                .orElseGet(() -> admit(brand, name, places, done));
+                .orElseGet(() -> admit(brand, name, places, details, done));
     }
 
     /** Ships goods of this batch, and confirms their delivery. */
@@ -75,11 +77,19 @@ class DemoSilentPartner {
         done.until(() -> deliveryConfirmationService.confirm(party, ref).orElse(0L) > 0);
     }
 
-    private String admit(OrganisationId brand, String name, String places, DemoGoodsJourney.ChainWait done) {
+    private String admit(
+            OrganisationId brand, String name, String places, PartnerDetails details, DemoGoodsJourney.ChainWait done) {
         PartnerAdmissionService.Outcome outcome = partnerAdmissionService.admit(
                 "",
                 new PartnerForm(
-                        name, "", "", AuthorisationPreset.DISTRIBUTOR.name(), places, PartnerForm.USUAL_DAYS, false));
+                        name,
+                        "",
+                        "",
+                        AuthorisationPreset.DISTRIBUTOR.name(),
+                        places,
+                        PartnerForm.USUAL_DAYS,
+                        false,
+                        details));
         if (!(outcome instanceof PartnerAdmissionService.Admitted partner)) {
             throw new IllegalStateException("the demo's silent partner was not admitted: " + outcome);
         }

@@ -19,6 +19,7 @@ public final class ManualTopics {
             case "goods", "numbers", "item" -> "guide/console.md#goods-and-numbers";
             case "products", "product" -> "guide/console.md#products";
             case "codes" -> "guide/brand.md#order-codes-and-print-them";
+            case "dealers" -> "guide/salesperson.md";
             case "start" -> "guide/brand.md#make-your-first-label";
             case "applications", "proposals", "organisations" -> "guide/operator.md";
             case "supplies", "partrecords", "deliveries", "claim" -> "guide/supplier.md";

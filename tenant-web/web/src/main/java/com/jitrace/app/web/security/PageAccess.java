@@ -8,6 +8,7 @@ import java.util.Set;
 /** The roles for each console page; a page that is not listed is closed to everyone. */
 public final class PageAccess {
     private static final Set<Role> EVERYONE = Set.of(Role.values());
+    private static final Set<Role> ALL_BUT_SALESPEOPLE = Role.withoutSalesperson();
     private static final Set<Role> BRAND = Set.of(Role.BRAND_ADMIN, Role.BRAND_USER);
     private static final Set<Role> GOODS = Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR);
     private static final Set<Role> PASSPORT_AUTHORS =
@@ -38,9 +39,10 @@ public final class PageAccess {
             "/console/help.xhtml");
 
     static final Map<String, Set<Role>> PAGES = Map.ofEntries(
-            Map.entry("/console/home.xhtml", EVERYONE),
-            Map.entry("/console/pulse", EVERYONE),
-            Map.entry("/console/search.xhtml", EVERYONE),
+            Map.entry("/console/home.xhtml", ALL_BUT_SALESPEOPLE),
+            Map.entry("/console/pulse", ALL_BUT_SALESPEOPLE),
+            Map.entry("/console/search.xhtml", ALL_BUT_SALESPEOPLE),
+            Map.entry("/console/dealers.xhtml", Set.of(Role.SALESPERSON)),
             Map.entry("/console/numbers.xhtml", GOODS),
             Map.entry("/console/flows.xhtml", CHANNELS),
             Map.entry("/console/flows-export", CHANNELS),
@@ -104,7 +106,7 @@ public final class PageAccess {
             Map.entry("/console/partfile", TRACERS),
             Map.entry("/console/supplies.xhtml", SUPPLIERS),
             Map.entry("/console/partrecords.xhtml", SUPPLIERS),
-            Map.entry("/console/jobs.xhtml", EVERYONE),
+            Map.entry("/console/jobs.xhtml", ALL_BUT_SALESPEOPLE),
             Map.entry("/console/tasks.xhtml", GATE),
             Map.entry("/console/features.xhtml", BRAND),
             Map.entry("/console/start.xhtml", BRAND),
@@ -141,7 +143,7 @@ public final class PageAccess {
             Map.entry("/console/leaving.xhtml", Set.of(Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK)),
             Map.entry("/console/account.xhtml", EVERYONE),
             Map.entry("/console/mail.xhtml", EVERYONE),
-            Map.entry("/console/restore.xhtml", EVERYONE),
+            Map.entry("/console/restore.xhtml", ALL_BUT_SALESPEOPLE),
             Map.entry("/console/factors.xhtml", EVERYONE),
             Map.entry("/console/confirm.xhtml", EVERYONE),
             Map.entry("/console/security.xhtml", LOG),

@@ -3,6 +3,7 @@ package com.jitrace.app.web.security;
 import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.session.UserSessionStore;
@@ -229,6 +230,10 @@ public class SecurityFilter implements Filter {
         Optional<SignedInUser> who = currentUser.who();
         if (who.isEmpty()) {
             askToSignIn(request, response, asked);
+        } else if (asked.path().equals("/console/home.xhtml") && who.get().has(Role.SALESPERSON)) {
+            // letters, single sign-on and /console/ lead everybody to the overview
+            response.setStatus(HttpServletResponse.SC_SEE_OTHER);
+            response.setHeader("Location", "/console/dealers.xhtml");
         } else if (!PageAccess.allows(asked.path(), who.get())) {
             ProblemWriter.answer(request, response, ExceptionResponses.notAllowed(true));
         } else {

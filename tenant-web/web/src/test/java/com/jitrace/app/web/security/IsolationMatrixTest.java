@@ -44,7 +44,8 @@ class IsolationMatrixTest {
             "DISTRIBUTOR",
             "SUPPLIER",
             "CLERK",
-            "AUDITOR");
+            "AUDITOR",
+            "SALESPERSON");
     private static final Set<String> WHOSE = Set.of("none", "public", "own", "own-and-partners", "platform");
 
     @Test

@@ -48,9 +48,9 @@ public class AccountPage {
 
     public record Choice(String id, String label) {}
 
-    /** Whether the user can have API keys; auditors cannot, because they only read. */
+    /** Whether the user can have API keys; auditors and salespeople cannot. */
     public boolean isKeysToo() {
-        return !user.required().roles().equals(Set.of(Role.AUDITOR)) && !isFederated();
+        return !user.required().has(Role.AUDITOR) && !user.required().has(Role.SALESPERSON) && !isFederated();
     }
 
     public boolean isFederated() {

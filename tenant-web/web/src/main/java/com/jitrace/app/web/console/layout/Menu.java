@@ -217,6 +217,7 @@ final class Menu {
                         new Section("organisations", "people", "organisations", "customers", "reports", "recoveries"),
                         new Section("network", "twin", "network", "platform"),
                         new Section("jobs", "work", "jobs"));
+            case SALESPERSON -> List.of(new Section("dealers", "people", "dealers"));
             case AUDITOR ->
                 List.of(
                         new Section("search", "find", "search"),

@@ -57,7 +57,9 @@ class ListExports {
                 SpreadsheetOutputFormat.valueOf(asked.group(2).toUpperCase(Locale.ROOT)),
                 consolePageContext.text().language());
         List<String> ticked = pageAddress.texts(PageLists.TICKED);
-        boolean asJob = faces.isPostback() && !user.required().has(Role.AUDITOR);
+        boolean asJob = faces.isPostback()
+                && !user.required().has(Role.AUDITOR)
+                && !user.required().has(Role.SALESPERSON);
         int rowsMax = asJob ? ListExportService.ROWS_MAX : ListExportService.ROWS_AT_ONCE_MAX;
         if (list.withKeys(ticked).size() != ticked.size()) {
             consolePageContext.refuse(consolePageContext.say("list.changed"));

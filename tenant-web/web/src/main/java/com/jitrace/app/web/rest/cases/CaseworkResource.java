@@ -86,6 +86,7 @@ public class CaseworkResource {
 
     @POST
     @Path("{id}/photos")
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SALESPERSON})
     @Consumes("*/*")
     @RequestBodySizeLimit(mebibytes = 10)
     @Operation(

@@ -30,7 +30,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @Path("visits")
 @Produces("application/json")
 @RequestScoped
-@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SALESPERSON})
 public class SellerInspectionsResource {
     public record ShelfScan(String code, Optional<String> region, Optional<String> city) implements PlaceFields {}
 

@@ -28,7 +28,7 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 @Path("work")
 @Produces("application/json")
 @RequestScoped
-@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SALESPERSON})
 public class OfflineContextResource {
     public record Workplace(
             String account,
@@ -47,7 +47,10 @@ public class OfflineContextResource {
             Optional<Boolean> forPartners,
 
             @Schema(description = "Changes with the receivers")
-            Optional<String> receiversVersion) {}
+            Optional<String> receiversVersion,
+
+            @Schema(description = "Present for a salesperson, who records nothing but shop visits")
+            Optional<Boolean> onlyVisits) {}
 
     public record Receiver(
             String party,
@@ -74,6 +77,18 @@ public class OfflineContextResource {
                     @DefaultValue("")
                     String known) {
         SignedInUser who = user.required();
+        if (who.has(Role.SALESPERSON)) {
+            return new Workplace(
+                    who.accountId(),
+                    who.displayName(),
+                    who.organisationName(),
+                    List.of(),
+                    Optional.empty(),
+                    Optional.of(true),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.of(true));
+        }
         Optional<Boolean> ofBrand =
                 Optional.of(true).filter(any -> who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER));
         List<Receiver> receivers = partnerLookup.addressees(who.organisation()).stream()
@@ -91,6 +106,7 @@ public class OfflineContextResource {
                         BusinessStepsResource.OfferedStepAnswer.all(packStepService, language.chosen())),
                 ofBrand,
                 ofBrand,
-                Optional.of(version));
+                Optional.of(version),
+                Optional.empty());
     }
 }

@@ -13,6 +13,10 @@ public record PartnerDetailsBody(
         Optional<String> contact,
         Optional<String> phone,
         Optional<String> address,
+
+        @Schema(
+                description =
+                        "The name or sign-in name of the person who sees this dealer; separate several by semicolons")
         Optional<String> salesperson) {
 
     /** Empty if nothing is noted. */

@@ -14,8 +14,6 @@ import com.jitrace.app.web.testing.TestPartner;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +45,8 @@ class IsolationSweepIT {
             OWN.brand.clerk,
             "auditor",
             ApiClient.of(OWN.brand.organisation.person(Role.AUDITOR)),
+            "salesperson",
+            ApiClient.of(OWN.brand.organisation.person(Role.SALESPERSON)),
             "distributor",
             PARTNER.distributor,
             "supplier",
@@ -168,11 +168,9 @@ class IsolationSweepIT {
         assertThat(swept).isEqualTo(named);
     }
 
-    /** Path, method, permitted callers and owner of the data. */
     private static List<String[]> endpoints() throws IOException {
-        return Files.readAllLines(Path.of("src/test/resources/isolation-matrix.csv")).stream()
-                .filter(line -> line.startsWith("/api/"))
-                .map(line -> line.split(",", -1))
+        return IsolationMatrix.rows().stream()
+                .filter(row -> row[0].startsWith("/api/"))
                 .toList();
     }
 }
