@@ -7,7 +7,6 @@ import com.jitrace.acceptance.SharedSite;
 import com.jitrace.acceptance.SignInForm;
 import com.jitrace.acceptance.Team;
 import com.jitrace.acceptance.browser.OrganisationClient.Kind;
-import com.jitrace.chain.bench.Client;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -17,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -110,8 +110,12 @@ record PageAddressesWalk(SharedSite site) {
 
     /** Asks for each console page of the isolation matrix, and for the exports of the open one. The dealer in Shenzhen is not theirs. */
     void askAsSalesperson() throws IOException {
-        String party = Client.row(Client.of(site, "baijiu-admin").get("/api/v1/partners"), "name", "深圳示例商贸")
-                .getString("party");
+        String party = Pattern.compile("partner=(\\w{32})\"[^>]*>深圳示例商贸")
+                .matcher(get(signIn("baijiu-admin"), "/console/partners.xhtml").body())
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
         String query = "?dealer=" + party + "&partner=" + party + "&with=" + party + "&id=1";
         Map<String, String> session = signIn("baijiu-salesperson");
         for (String line :
