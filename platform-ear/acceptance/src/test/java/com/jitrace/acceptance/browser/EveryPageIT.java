@@ -157,6 +157,7 @@ class EveryPageIT {
         }
     }
 
+    @Tag("deep-app")
     @Test
     void theStoriesOfTheTourWorkAsWritten() {
         new DemoTourWalk(site).walk();

@@ -12,7 +12,7 @@ public record ItemState(String status, Custody custody, String region, String un
     /**
      * Who holds the item, and where.
      *
-     * @param custodian party id, or ""
+     * @param custodian party id, or ""; of a sold item its seller, also where the brand has recorded the sale for it
      * @param addressee party id to which it was shipped and which has not received it yet, or ""
      * @param place ISO 3166-2 region where it was last received or released, or ""
      */
@@ -86,10 +86,9 @@ public record ItemState(String status, Custody custody, String region, String un
         return new ItemState(SOLD, custody, soldRegion, "", lot);
     }
 
-    /** The state before an entry, for a correction. An item that the entry took out of a unit stays out of it, with its present custodian. */
+    /** The state before an entry, for a correction. An item that the entry took out of a unit stays out of it, with its present custodian and no addressee. */
     public ItemState asBefore(ItemState prior) {
-        Custody back =
-                prior.unit.isEmpty() ? prior.custody : new Custody(custodian(), prior.addressee(), prior.place());
+        Custody back = prior.unit.isEmpty() ? prior.custody : new Custody(custodian(), "", prior.place());
         return new ItemState(prior.status, back, prior.region, unit, prior.lot);
     }
 }
