@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.isolation;
 
+import com.jitrace.app.insight.salesperson.DealerTrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.AlertQueries;
@@ -256,6 +257,19 @@ class SalespeopleIT {
                 .orElseThrow();
 
         assertThat(dealers(wang)).containsExactly("2");
+    }
+
+    @Test
+    void theFiguresAreThoseOfTheirOwnDealersWhicheverDealerTheyAskFor() {
+        SignedInUser anna = invite("anna", "Anna", Role.SALESPERSON);
+        twoDealersWithGoods();
+
+        DealerTrade all = APPLICATION.as(anna, () -> ownDealerService.trade(30, ""));
+
+        assertThat(all.dealers()).map(dealer -> dealer.entry().name() + " " + dealer.measures().shipped()).containsExactly("Own Trading 3");
+        assertThat(all.days()).map(day -> day.measures().shipped()).containsExactly(3L);
+        assertThat(APPLICATION.as(anna, () -> ownDealerService.trade(30, party("O-1")))).isEqualTo(all);
+        assertThat(APPLICATION.as(anna, () -> ownDealerService.trade(30, party("Q-1")))).isEqualTo(new DealerTrade(List.of(), List.of()));
     }
 
     @Test
