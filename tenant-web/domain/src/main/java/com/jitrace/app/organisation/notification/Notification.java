@@ -29,6 +29,7 @@ public class Notification {
     private String kind;
     private String argument;
     private String link;
+    private String goods;
     private long toldAt;
     private long seenAt;
     private int toMail = 1;
@@ -43,6 +44,7 @@ public class Notification {
         this.kind = news.kind();
         this.argument = news.argument();
         this.link = news.link();
+        this.goods = news.goods();
         this.toldAt = now;
     }
 
@@ -115,7 +117,7 @@ public class Notification {
 
     /** What it says, on a page or in a mail. */
     public String sentence(Texts texts) {
-        return sentence(kind, argument, texts);
+        return GoodsNames.before(goods, sentence(kind, argument, texts));
     }
 
     static String sentence(String kind, String argument, Texts texts) {

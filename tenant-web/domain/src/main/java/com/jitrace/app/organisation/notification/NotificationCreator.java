@@ -27,6 +27,7 @@ public class NotificationCreator {
     private final OrganisationDirectory organisationDirectory;
     private final List<NotificationListener> listeners;
     private final NotificationRepository notificationRepository;
+    private final GoodsNames goodsNames;
 
     @Inject
     NotificationCreator(
@@ -35,7 +36,8 @@ public class NotificationCreator {
             Clock clock,
             OrganisationDirectory organisationDirectory,
             @Any Instance<NotificationListener> listeners,
-            NotificationRepository notificationRepository) {
+            NotificationRepository notificationRepository, GoodsNames goodsNames) {
+        this.goodsNames = goodsNames;
         this.listeners = listeners.stream().toList();
         this.databases = databases;
         this.accountService = accountService;
@@ -83,7 +85,7 @@ public class NotificationCreator {
                 .map(topic -> topic + event.happenedAt() / Duration.ofHours(1).toMillis())
                 .map(key -> new StoredEvent(event.number(), event.type(), key, event.happenedAt(), event.data()))
                 .orElse(event);
-        NewNotification news = message.content();
+        NewNotification news = message.content().withGoods(subject -> goodsNames.of(organisation, subject));
         switch (message.to()) {
             case NotificationRecipients.Person to -> accounts(organisation, List.of(to.accountId()), source, news);
             case NotificationRecipients.Administrators() ->

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.label;
 
+import com.jitrace.app.organisation.notification.GoodsNames;
 import com.jitrace.app.goods.printing.PrintOrderViewService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -15,9 +16,11 @@ import java.util.List;
 class PrintReportTodoSource implements TodoSource {
     private final PrintOrderViewService printOrderViewService;
     private final ConsolePageContext consolePageContext;
+    private final GoodsNames goodsNames;
 
     @Inject
-    PrintReportTodoSource(PrintOrderViewService printOrderViewService, ConsolePageContext consolePageContext) {
+    PrintReportTodoSource(PrintOrderViewService printOrderViewService, ConsolePageContext consolePageContext, GoodsNames goodsNames) {
+        this.goodsNames = goodsNames;
         this.printOrderViewService = printOrderViewService;
         this.consolePageContext = consolePageContext;
     }
@@ -27,7 +30,7 @@ class PrintReportTodoSource implements TodoSource {
         return who.has(Role.BRAND_ADMIN)
                 ? printOrderViewService.toAccept().stream()
                         .map(order -> new Todo(
-                                consolePageContext.say("print.to-accept", order.ref()),
+                                GoodsNames.before(goodsNames.of(who.organisation(), order.ref()), consolePageContext.say("print.to-accept", order.ref())),
                                 "/console/printing.xhtml?id=" + order.id()))
                         .toList()
                 : List.of();

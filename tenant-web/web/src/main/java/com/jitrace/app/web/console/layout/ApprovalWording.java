@@ -1,5 +1,8 @@
 package com.jitrace.app.web.console.layout;
 
+import java.util.Set;
+import com.jitrace.app.organisation.notification.GoodsNames;
+import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.supply.recall.RecalledProductNames;
 import jakarta.enterprise.context.RequestScoped;
@@ -14,12 +17,17 @@ import java.util.stream.Collectors;
 public class ApprovalWording {
 
     private static final int PRODUCTS_NAMED_MAX = 3;
+    private static final Set<String> OF_A_BATCH = Set.of("codes.export", "codes.tags", "labels.print");
 
     private final RecalledProductNames recalledProductNames;
     private final ConsolePageContext consolePageContext;
+    private final GoodsNames goodsNames;
+    private final CurrentUser user;
 
     @Inject
-    ApprovalWording(RecalledProductNames recalledProductNames, ConsolePageContext consolePageContext) {
+    ApprovalWording(RecalledProductNames recalledProductNames, ConsolePageContext consolePageContext, GoodsNames goodsNames, CurrentUser user) {
+        this.goodsNames = goodsNames;
+        this.user = user;
         this.recalledProductNames = recalledProductNames;
         this.consolePageContext = consolePageContext;
     }
@@ -30,7 +38,8 @@ public class ApprovalWording {
         words[0] = request.kind().equals("receiving.override")
                 ? consolePageContext.items(request.subject())
                 : withProducts(request.subject(), recalledProductNames.read(request));
-        return consolePageContext.say(request.textKey(), words);
+        String goods = OF_A_BATCH.contains(request.kind()) ? goodsNames.of(user.required().organisation(), request.subject()) : "";
+        return GoodsNames.before(goods, consolePageContext.say(request.textKey(), words));
     }
 
     /** Like "7F3KQ 1–2 · City e-bike C1". */

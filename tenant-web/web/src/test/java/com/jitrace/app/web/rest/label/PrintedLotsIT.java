@@ -1,5 +1,8 @@
 package com.jitrace.app.web.rest.label;
 
+import com.jitrace.app.organisation.notification.UserNotificationReader;
+import com.jitrace.app.text.Texts;
+import com.jitrace.app.text.Language;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.lot.LotRepository;
@@ -175,6 +178,21 @@ class PrintedLotsIT {
 
         assertThat(recalled()).containsExactly(0, 1);
         assertThat(coffee.state(0)).isEqualTo("OPEN");
+    }
+
+    @Test
+    void theNewsOfAnApprovedRecallNameItsProductAndLot() {
+        BRAND.user.record("releases", tea.all().and("lot", lot("A")));
+        String product = BRAND.admin.read("products/" + tea.product()).getString("name");
+
+        BRAND.approved("recalls", recall(tea.items(2, 4)));
+        BRAND.approved("recalls", recall(Body.of("lot", lot("A"))));
+
+        assertThat(BRAND.organisation.as(Role.BRAND_ADMIN, APPLICATION.the(UserNotificationReader.class)::unseen))
+                .map(news -> news.sentence(Texts.in(Language.ENGLISH)))
+                .contains(
+                        product + " (" + lot("A") + ") · Approved: Recall " + tea.ref() + " 3–5",
+                        product + " · Approved: Recall " + lot("A"));
     }
 
     @Test
