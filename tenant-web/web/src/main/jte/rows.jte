@@ -21,6 +21,7 @@
 </div>
 @if(page.isPlaceAsked())
   <p class="below soft" id="own-place" hidden="${!place.isOpen()}" data-testid="own-place">${text.say("place.why")}</p>
+  @template.counties(page)
   @template.place(page)
 @endif
 @if(page.isComparable())

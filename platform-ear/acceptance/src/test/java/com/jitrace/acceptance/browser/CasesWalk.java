@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
@@ -76,12 +77,14 @@ final class CasesWalk {
                 .click("decide")
                 .isTold("The case is decided")
                 .shown("console-case");
+        assertThat(page.getByTestId("to-end")).hasAttribute("href", Pattern.compile("open=end&partner=\\w{32}$"));
         brand.click("case-tab-items")
                 .click(page.getByTestId("case-item").locator("a"))
                 .click("mark-COPIED")
                 .fill("reason", "Seen twice")
                 .click("save-mark");
         assertThat(page.getByTestId("code-mark")).hasText("Copied");
+        assertThat(page.getByTestId("item-public")).hasAttribute("href", "/verify?code=" + code);
         office.brandAt("reports?q=cheap")
                 .click("choose-report")
                 .fill("common", "Thank you")

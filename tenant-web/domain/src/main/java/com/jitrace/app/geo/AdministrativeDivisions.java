@@ -43,6 +43,11 @@ public final class AdministrativeDivisions {
         private static final Map<String, List<ChineseDivision>> BY_ENGLISH_NAME = ChineseDivision.all()
                 .filter(division -> !division.isProvince())
                 .collect(Collectors.groupingBy(division -> SpellingNormaliser.fold(division.english())));
+        private static final Map<String, List<String>> COUNTIES = ChineseDivision.all()
+                .filter(division -> division.isCounty() && !division.isCity())
+                .collect(Collectors.groupingBy(
+                        county -> county.city().code(),
+                        Collectors.mapping(ChineseDivision::code, Collectors.toUnmodifiableList())));
     }
 
     private AdministrativeDivisions() {}
@@ -124,13 +129,12 @@ public final class AdministrativeDivisions {
         return cities.size() == 1 ? Optional.of(cities.getFirst()).filter(province::contains) : Optional.empty();
     }
 
-    /** Suggestions for an incomplete text: China's divisions whose name or address begins with it, the cities first. */
+    /** Suggestions for an incomplete text: China's provinces and divisions whose name or address begins with it, the counties last. */
     public static List<String> proposals(String typed) {
         String wanted = SpellingNormaliser.fold(typed);
         return wanted.length() < 2
                 ? List.of()
                 : ChineseDivision.all()
-                        .filter(division -> !division.isProvince())
                         .filter(division -> ChineseAddress.hasChinese(wanted)
                                 ? division.name().startsWith(wanted)
                                         || division.chineseInProvince().startsWith(wanted)
@@ -177,6 +181,11 @@ public final class AdministrativeDivisions {
                         .flatMap(town -> TownArea.codeOf(town.city()).stream())
                         .distinct();
         return cities.filter(city -> AreaHierarchy.contains(code, city)).toList();
+    }
+
+    /** The counties of a Chinese city in their official order; empty for any other area, and for a city that has none, like Dongguan. */
+    public static List<String> countiesIn(String city) {
+        return Indexed.COUNTIES.getOrDefault(city, List.of());
     }
 
     /** The capital of a Chinese province; elsewhere the region's largest town. */

@@ -135,8 +135,32 @@ public record AreaListInput(Set<String> codes, List<String> unread) {
                 .area()
                 .filter(any -> address.meanings().size() == 1
                         && WHOLE_AREA.matcher(address.rest()).matches());
-        area.ifPresentOrElse(codes::add, () -> unread.add(name));
+        area.map(Set::of).or(() -> separatedBySpaces(name)).ifPresentOrElse(codes::addAll, () -> unread.add(name));
         return true;
+    }
+
+    /** 广东 广西 are two provinces, but 广东省 长沙市 is an address that contradicts itself. */
+    private static Optional<Set<String>> separatedBySpaces(String name) {
+        if (!name.contains(" ")) {
+            return Optional.empty();
+        }
+        AreaListInput words = read(name.replace(' ', ';'));
+        boolean oneLevel = words.codes.stream()
+                        .map(code ->
+                                List.of(AdministrativeDivisions.known(code), AdministrativeDivisions.isCounty(code)))
+                        .distinct()
+                        .count()
+                == 1;
+        return Optional.of(words.codes).filter(codes -> words.unread.isEmpty() && oneLevel);
+    }
+
+    /** The county, or the city without counties, in which a township or street lies; empty for any other text. */
+    public static Optional<String> areaAround(String name) {
+        ChineseAddress address = ChineseAddress.read(name);
+        return address.certain()
+                .filter(division -> !division.isProvince() && address.rest().matches("\\p{IsHan}+(镇|乡|街道|村)"))
+                .map(ChineseDivision::code)
+                .filter(code -> AdministrativeDivisions.countiesIn(code).isEmpty());
     }
 
     private boolean hasEnoughUnread() {

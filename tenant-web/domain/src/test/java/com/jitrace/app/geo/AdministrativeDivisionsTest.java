@@ -115,6 +115,13 @@ class AdministrativeDivisionsTest {
     }
 
     @Test
+    void aMunicipalityOrProvinceIsProposedBeforeItsParts() {
+        assertThat(List.of("北京", "上海", "重庆市", "广东"))
+                .map(typed -> AdministrativeDivisions.proposals(typed).getFirst())
+                .containsExactly("CN-BJ", "CN-SH", "CN-CQ", "CN-GD");
+    }
+
+    @Test
     void aQuestionHasItsChoices() {
         assertThat(new UnresolvedPlaceInput("", "朝阳区").choices()).containsExactly("CN-110105", "CN-220104");
         assertThat(new UnresolvedPlaceInput("广东省长沙市", "").choices()).containsExactly("CN-GD", "CN-4301");

@@ -16,6 +16,10 @@ public enum AlertKind {
     DIVERSION(false),
     /** Most of the items that a partner recorded as sold are checked in other countries. */
     SALES_ABROAD(false),
+    /** A partner's sales were recorded at places outside its territory. */
+    SOLD_OUTSIDE_TERRITORY(true),
+    /** Goods in the stock of a brand that records its shipments are checked far from it. */
+    UNSHIPPED_GOODS_CHECKED(false),
     MISSING_GOODS_CHECKED(false),
     /** Consumers check goods that the brand has marked as lost or stolen. */
     LOST_GOODS_CHECKED(false),
@@ -78,6 +82,7 @@ public enum AlertKind {
                     MISSING_GOODS_CHECKED,
                     LOST_GOODS_CHECKED,
                     UNRELEASED_GOODS_CHECKED,
+                    UNSHIPPED_GOODS_CHECKED,
                     CANCELLED_GOODS_CHECKED,
                     FAR_REGISTRATION,
                     FAR_CHECK_REGISTRATION,
@@ -87,6 +92,7 @@ public enum AlertKind {
                     LOST_GOODS_RECORDED,
                     HELD_GOODS_SOLD,
                     STOPPED_GOODS_SOLD,
+                    SOLD_OUTSIDE_TERRITORY,
                     REFUSED_ATTEMPT,
                     FOREIGN_RETURN,
                     NOT_ARRIVED,

@@ -100,10 +100,10 @@ public class AlertRepository {
     }
 
     /** A query for the partners that an alert of this kind names, if it is open or was changed since this time and not dismissed. */
-    public static Sql accusedPartners(AlertKind kind, long since) {
+    public static Sql accusedPartners(List<AlertKind> kinds, long since) {
         return Sql.of(
-                "SELECT DISTINCT partner FROM alert WHERE kind = ? AND partner <> '' AND (closed_as = 0 OR changed_at >= ? AND decision NOT IN (?))",
-                kind.name(),
+                "SELECT DISTINCT partner FROM alert WHERE kind IN (?) AND partner <> '' AND (closed_as = 0 OR changed_at >= ? AND decision NOT IN (?))",
+                kinds.stream().map(AlertKind::name).toList(),
                 since,
                 List.of(Alert.ENDED, "EXPLAINED"));
     }

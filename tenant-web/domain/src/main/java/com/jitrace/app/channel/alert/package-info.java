@@ -13,9 +13,13 @@
  *   <tr><td>{@code PART_TWICE} <td>a part <td>its code comes to a gate again <td>always
  *   <tr><td>{@code TAG} <td>an item <td>the taps of its NFC tag suggest a copy <td>a second chip
  *   <tr><td>{@code DIVERSION} <td>a partner and destination; a partner's lot, or its lots together <td>enough items
- *       are checked outside the partner's territory <td>20 voices
+ *       are checked outside the partner's territory <td>20 voices and trips
  *   <tr><td>{@code SALES_ABROAD} <td>a partner <td>clearly more than half of its sold items are checked in other
  *       countries, and at least 10 <td>20 voices
+ *   <tr><td>{@code SOLD_OUTSIDE_TERRITORY} <td>a partner <td>its sale is recorded outside its territory <td>20
+ *       trips
+ *   <tr><td>{@code UNSHIPPED_GOODS_CHECKED} <td>a batch <td>an item in the stock of a brand that records shipments is
+ *       checked at a named place far away; weak below 3 trips <td>20 voices
  *   <tr><td>{@code LOST_GOODS_CHECKED}, {@code LOST_GOODS_RECORDED} <td>a loss <td>its items are checked; or received,
  *       shipped or sold <td>2 sources; any record
  *   <tr><td>{@code HELD_GOODS_SOLD} <td>a hold <td>a sale of its goods is recorded while it is in force <td>always

@@ -50,6 +50,9 @@ class AlertItemRangeQueries {
                     UNRELEASED_REGISTRATION -> item;
             case DIVERSION -> sighted(CheckConcern.OUTSIDE, diverted(alert));
             case SALES_ABROAD -> sighted(CheckConcern.SOLD, ofPartner(alert).andIf(true, "abroad"));
+            case SOLD_OUTSIDE_TERRITORY ->
+                sighted(CheckConcern.OUTSIDE, ofPartner(alert).andIf(true, "sold_there"));
+            case UNSHIPPED_GOODS_CHECKED -> sighted(CheckConcern.NOT_SHIPPED, Sql.of("ref = ?", goods.ref()));
             case LOST_GOODS_CHECKED ->
                 sighted(
                         CheckConcern.LOST,

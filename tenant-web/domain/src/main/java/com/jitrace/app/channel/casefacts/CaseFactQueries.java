@@ -158,7 +158,8 @@ public record CaseFactQueries(
     /** Where the partner may sell the product at this time, in words; "" unless the alert is about goods outside their territory. */
     public String territory(Texts text) {
         AlertFinding finding = alert.finding();
-        if (finding.kind() != AlertKind.DIVERSION && finding.kind() != AlertKind.SALES_ABROAD) {
+        if (!List.of(AlertKind.DIVERSION, AlertKind.SALES_ABROAD, AlertKind.SOLD_OUTSIDE_TERRITORY)
+                .contains(finding.kind())) {
             return "";
         }
         Set<String> regions =

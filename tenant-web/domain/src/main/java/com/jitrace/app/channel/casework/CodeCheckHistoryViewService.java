@@ -9,6 +9,8 @@ import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -29,6 +31,7 @@ public class CodeCheckHistoryViewService {
 
     private final UnitOfWork unitOfWork;
     private final CodeLookup codeLookup;
+    private final ItemCodeAccessService itemCodeAccessService;
     private final AlertRepository alertRepository;
     private final CaseFactQueries.Factory caseFactQueriesFactory;
     private final CheckHistoryRepository checkHistoryRepository;
@@ -38,12 +41,14 @@ public class CodeCheckHistoryViewService {
     CodeCheckHistoryViewService(
             UnitOfWork unitOfWork,
             CodeLookup codeLookup,
+            ItemCodeAccessService itemCodeAccessService,
             AlertRepository alertRepository,
             CaseFactQueries.Factory caseFactQueriesFactory,
             CheckHistoryRepository checkHistoryRepository,
             CodeBatchRepository codeBatchRepository) {
         this.unitOfWork = unitOfWork;
         this.codeLookup = codeLookup;
+        this.itemCodeAccessService = itemCodeAccessService;
         this.alertRepository = alertRepository;
         this.caseFactQueriesFactory = caseFactQueriesFactory;
         this.checkHistoryRepository = checkHistoryRepository;
@@ -66,6 +71,18 @@ public class CodeCheckHistoryViewService {
                         checkHistoryRepository.of(item.ref(), item.first(), unitOfWork.now()),
                         caseFactQueriesFactory.checksOf(item.ref(), item.first()),
                         alertRepository.ofItem(item.ref(), item.first()))));
+    }
+
+    /** The item's code, for the link to its public page. It stays a secret until somebody has checked it, or an alert is about it. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+    public Optional<Code> seenCode(String named) {
+        return find(named)
+                .filter(found -> found.history().checks() > 0 || !found.alerts().isEmpty())
+                .flatMap(found -> itemCodeAccessService.item(
+                        unitOfWork.user().organisation(),
+                        found.item().ref(),
+                        found.item().first()))
+                .map(IssuedItem::code);
     }
 
     private Optional<ItemNumberRange> item(String named) {

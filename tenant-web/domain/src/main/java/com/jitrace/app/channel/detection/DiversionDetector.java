@@ -39,7 +39,7 @@ record DiversionDetector(
     /** @param outside the sightings that show it */
     private record Signs(CheckSightingRepository outside, boolean weak, List<AlertFinding.Reason> reasons) {
         AlertStrength strength() {
-            return weak ? AlertStrength.WEAK : SightingFindingFactory.byVoices(outside);
+            return weak ? AlertStrength.WEAK : SightingFindingFactory.byTrips(outside);
         }
     }
 
@@ -104,11 +104,12 @@ record DiversionDetector(
     /** Each item counts towards an alert, because many phones can share a carrier's network. More than a weak one needs its rule to hold by voices too. */
     private Optional<AlertFinding> judge(
             Optional<Signs> byItems, Supplier<Optional<Signs>> byVoices, Function<Signs, AlertFinding> finding) {
-        return byItems.map(signs -> byVoices.get()
-                .filter(backed -> !backed.outside().areOfOneSource())
-                .map(finding)
-                .map(this::withTerritory)
-                .orElseGet(() -> finding.apply(signs).uncorroborated()));
+        return byItems.filter(signs -> signs.outside().trips() >= thresholds.divertedItems())
+                .map(signs -> byVoices.get()
+                        .filter(backed -> !backed.outside().areOfOneSource())
+                        .map(finding)
+                        .map(this::withTerritory)
+                        .orElseGet(() -> finding.apply(signs).uncorroborated()));
     }
 
     private AlertFinding withTerritory(AlertFinding finding) {
@@ -193,6 +194,8 @@ record DiversionDetector(
         CheckSightingRepository rest = alerted.isEmpty() ? all : all.withoutDestinations(alerted);
         return Optional.of(count.apply(rest))
                 .filter(shares -> shares.isScattered(thresholds))
+                .filter(shares -> rest.with(CheckConcern.OUTSIDE).named().trips()
+                        >= PartnerLotDiversionCounts.SCATTERED_ITEMS_MIN)
                 .map(shares -> new Signs(
                         rest.with(CheckConcern.OUTSIDE).named(),
                         true,

@@ -31,6 +31,11 @@ record DomesticDiversionDetector(DiversionDestinationQueries queries, AlertThres
         DestinationCheckShare countingOnly(int items) {
             return new DestinationCheckShare(items, share.checked() - share.items() + items);
         }
+
+        /** The share by some of the sightings, in which each source and each case counts once. */
+        DestinationCheckShare backedBy(CheckSightingRepository some) {
+            return countingOnly(some.voices()).asTrips(some.trips());
+        }
     }
 
     /** The partner's lots are added up, because few items of each are checked. A single lot counts too, because the others could hide it. */
@@ -48,13 +53,21 @@ record DomesticDiversionDetector(DiversionDestinationQueries queries, AlertThres
         CheckSightingRepository there = queries.onRoute(goods, route);
         return Optional.of(there.items())
                 .filter(items -> items >= DestinationCheckShare.itemsMin(thresholds))
-                .map(items -> new DestinationCheckShare(items, goods.items()))
+                .map(items -> new DestinationCheckShare(
+                        items, queries.comparableWith(goods, route).items()))
                 .filter(share -> share.isNoticeable(thresholds))
                 .map(share -> new Evidence(there, share, usual(there.origin().orElse(""), route), reason))
-                .filter(evidence -> evidence.share().standsOutFrom(evidence.usual()));
+                .filter(evidence -> standsOut(evidence.share().asTrips(there.trips()), evidence.usual()));
+    }
+
+    private boolean standsOut(DestinationCheckShare share, double usual) {
+        return share.isNoticeable(thresholds) && share.standsOutFrom(usual);
     }
 
     private double usual(String region, Route route) {
+        if (AdministrativeDivisions.isCounty(route.destination())) {
+            return DestinationCheckShare.USUAL_IN_NEXT_COUNTY;
+        }
         DestinationCheckShare others = queries.ofOthers(region, route);
         return AdministrativeDivisions.capital(region).equals(Optional.of(route.destination()))
                 ? others.asUsualInCapital()
@@ -73,18 +86,15 @@ record DomesticDiversionDetector(DiversionDestinationQueries queries, AlertThres
                 sum.lots() == 1 ? goods(shown.lots().getFirst()) : new AlertFinding.Goods(sum.productId(), "", "", -1),
                 SightingFindingFactory.extent(shown),
                 reasons(evidence, shown, sum));
-        DestinationCheckShare byVoices = evidence.countingOnly(evidence.there().voices());
-        return byVoices.isNoticeable(thresholds) && byVoices.standsOutFrom(evidence.usual())
-                ? finding
-                : finding.uncorroborated();
+        return standsOut(evidence.backedBy(evidence.there()), evidence.usual()) ? finding : finding.uncorroborated();
     }
 
     /** More than a weak alert needs the whole share, by voices and without the positions next to the territory. */
     private AlertStrength strength(Evidence evidence) {
         CheckSightingRepository sure = queries.withoutNeighbours(evidence.there());
-        DestinationCheckShare share = evidence.countingOnly(sure.voices());
+        DestinationCheckShare share = evidence.backedBy(sure);
         return share.reaches(thresholds) && share.standsOutFrom(evidence.usual())
-                ? SightingFindingFactory.byVoices(sure)
+                ? SightingFindingFactory.byTrips(sure)
                 : AlertStrength.WEAK;
     }
 
@@ -97,6 +107,10 @@ record DomesticDiversionDetector(DiversionDestinationQueries queries, AlertThres
         List<AlertFinding.Reason> reasons = new ArrayList<>(List.of(
                 new AlertFinding.Reason(evidence.reason(), evidence.share().percent()),
                 new AlertFinding.Reason("usual-share", Math.round(100 * evidence.usual()))));
+        int trips = shown.trips();
+        if (trips < sum.items()) {
+            reasons.add(new AlertFinding.Reason("trips", trips));
+        }
         int located = queries.locatedItems(shown);
         if (located > 0) {
             reasons.add(new AlertFinding.Reason("located", located));

@@ -1,5 +1,6 @@
 package com.jitrace.app.channel.detection;
 
+import com.google.zxing.Result;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRecorder;
@@ -28,6 +29,7 @@ class GoodsMarkAlertListener implements DomainEventListener {
     private final AlertDetectionQueries alertDetectionQueries;
     private final DiversionDetector.Factory diversionsFactory;
     private final ResurfacedGoodsDetector resurfacedGoodsDetector;
+    private final OutsideSaleDetector outsideSaleDetector;
     private final AlertThresholdRepository alertThresholdRepository;
     private final CheckSightingRepository.Factory sightingRepositoryFactory;
 
@@ -38,6 +40,7 @@ class GoodsMarkAlertListener implements DomainEventListener {
             AlertDetectionQueries alertDetectionQueries,
             DiversionDetector.Factory diversionsFactory,
             ResurfacedGoodsDetector resurfacedGoodsDetector,
+            OutsideSaleDetector outsideSaleDetector,
             AlertThresholdRepository alertThresholdRepository,
             CheckSightingRepository.Factory sightingRepositoryFactory) {
         this.databases = databases;
@@ -45,6 +48,7 @@ class GoodsMarkAlertListener implements DomainEventListener {
         this.alertDetectionQueries = alertDetectionQueries;
         this.diversionsFactory = diversionsFactory;
         this.resurfacedGoodsDetector = resurfacedGoodsDetector;
+        this.outsideSaleDetector = outsideSaleDetector;
         this.alertThresholdRepository = alertThresholdRepository;
         this.sightingRepositoryFactory = sightingRepositoryFactory;
     }
@@ -63,9 +67,9 @@ class GoodsMarkAlertListener implements DomainEventListener {
     public Result handle(OrganisationId organisation, StoredEvent event) {
         return databases.inTransaction(organisation, () -> {
             if (event.type().equals(TerritoryBackdatedEvent.TYPE)) {
-                excuse(
-                        diversionsFactory.create(alertThresholdRepository.find(), event.happenedAt()),
-                        event.as(TerritoryBackdatedEvent.class));
+                TerritoryBackdatedEvent territory = event.as(TerritoryBackdatedEvent.class);
+                excuse(diversionsFactory.create(alertThresholdRepository.find(), event.happenedAt()), territory);
+                outsideSaleDetector.review(territory.party(), event.happenedAt());
                 return Result.DONE;
             }
             CheckSightingRepository lost =

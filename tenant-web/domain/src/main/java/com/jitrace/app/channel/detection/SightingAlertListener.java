@@ -1,5 +1,6 @@
 package com.jitrace.app.channel.detection;
 
+import com.google.zxing.Result;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRecorder;
@@ -25,6 +26,9 @@ import java.util.stream.Stream;
 class SightingAlertListener implements DomainEventListener {
     /** Printers and lines scan a few codes for a test. */
     private static final int UNRELEASED_FROM_ITEMS = 3;
+
+    /** A brand gives samples and presents away without a shipment. */
+    private static final int UNSHIPPED_FROM_TRIPS = 3;
 
     private static final int SPREAD_FROM_REGIONS = 2;
 
@@ -110,6 +114,13 @@ class SightingAlertListener implements DomainEventListener {
                 Stream.of(SightingFindingFactory.extent(ofBatch))
                         .map(extent -> ofBatch(
                                 AlertKind.CANCELLED_GOODS_CHECKED, sighted, ofBatch, extent, extent.items() == 1));
+            case NOT_SHIPPED ->
+                Stream.of(ofBatch(
+                        AlertKind.UNSHIPPED_GOODS_CHECKED,
+                        sighted,
+                        ofBatch,
+                        SightingFindingFactory.extent(ofBatch),
+                        ofBatch.trips() < UNSHIPPED_FROM_TRIPS));
             case NOT_RELEASED ->
                 Stream.of(SightingFindingFactory.extent(ofBatch))
                         .filter(extent -> extent.items() >= UNRELEASED_FROM_ITEMS)

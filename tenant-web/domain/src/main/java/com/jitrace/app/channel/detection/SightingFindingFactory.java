@@ -21,6 +21,11 @@ final class SightingFindingFactory {
         return sightings.voices() >= STRONG_FROM_VOICES ? AlertStrength.STRONG : AlertStrength.MEDIUM;
     }
 
+    /** For goods outside a territory, where a case counts once too. */
+    static AlertStrength byTrips(CheckSightingRepository sightings) {
+        return sightings.trips() >= STRONG_FROM_VOICES ? byVoices(sightings) : AlertStrength.MEDIUM;
+    }
+
     /** The finding as far as the sources of these sightings back it. */
     static AlertFinding backedBy(CheckSightingRepository sightings, AlertFinding finding) {
         return sightings.areOfOneSource() ? finding.uncorroborated() : finding;

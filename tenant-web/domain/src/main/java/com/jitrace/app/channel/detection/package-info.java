@@ -28,6 +28,12 @@
  * <p>A source is not a person: somebody with Wi-Fi and mobile data has two, and can put an open question on an item's
  * page until the brand closes the reports.
  *
+ * <h2>Cases and trips</h2>
+ *
+ * <p>The items that were shipped in one case are one trip, and so is a loose item. Each least number of items below
+ * must hold for trips too. A share is taken of items, but its chance is judged as if it had only so many
+ * observations as it has trips.
+ *
  * <h2>Diversion within a country</h2>
  *
  * <p>The share applies to one <strong>destination</strong>: a city of the partner's own province, or another province
@@ -54,12 +60,14 @@
  *   <tr><td>a position in a neighbouring city <td>a sign for a weak alert only, because the nearest town can be across
  *       the border
  *   <tr><td>a typed city, also a neighbouring one <td>a full sign
- *   <tr><td>a typed county, where the partner has other counties of that city <td>a destination of its own
+ *   <tr><td>a chosen county, where the partner has other counties of that city <td>a destination of its own, whose usual
+ *       share is 20 %
+ *   <tr><td>that city without a county <td>inside for other destinations, and left out for counties
  *   <tr><td>an item that two people check outside the territory in two cities of one province <td>an item in the first
  *       of them
  *   <tr><td>a consumer who changes their place on the same day <td>the last place, after up to two changes
- *   <tr><td>a sale that the partner recorded in a city outside its territory <td>a full sign in that city, once the
- *       item is checked
+ *   <tr><td>a sale that the partner recorded in a city outside its territory <td>a full sign in that city, and an
+ *       alert of its own
  *   <tr><td>at least 20 items outside, without such a destination <td>a weak alert, if their share passes with a
  *       margin of 3 (see below)
  * </table>

@@ -66,7 +66,7 @@ public class ChannelViewService {
         return read(filter, FilteredCheckTotalQueries::flows);
     }
 
-    /** The partners that are suspected of diversion, the one with most items outside its territory first. */
+    /** The partners that are suspected of diversion, the one with most cases and loose items outside its territory first. */
     public List<PartnerDiversionRank> partners(ChannelMapFilter filter) {
         return read(filter, FilteredCheckTotalQueries::partners);
     }

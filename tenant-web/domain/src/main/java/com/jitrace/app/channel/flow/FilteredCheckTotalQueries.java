@@ -1,7 +1,5 @@
 package com.jitrace.app.channel.flow;
 
-import com.jitrace.app.channel.alert.AlertKind;
-import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.consumer.scananalysis.ChannelMapTotalKind;
 import com.jitrace.app.consumer.scananalysis.ChannelMapTotalQueries;
 import com.jitrace.app.consumer.scananalysis.CheckConcern;
@@ -12,13 +10,11 @@ import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
@@ -42,15 +38,14 @@ public record FilteredCheckTotalQueries(
         long today,
         Optional<ChannelMapTotalQueries> kept) {
     private static final int TOP_PLACES_MAX = 3;
-    private static final int RANKED_FROM_ITEMS_ABROAD = 2;
     private static final String ITEM_COUNTS =
             "COUNT(DISTINCT ref, item_index) AS items, COUNT(DISTINCT ref, IF(guessed, NULL, item_index)) AS named_items";
     private static final String BY_REGION = "item_sighting FORCE INDEX (item_sighting_concern)";
     private static final String BY_CITY = "item_sighting FORCE INDEX (item_sighting_city)";
     private static final String OF_PARTNERS = "item_sighting FORCE INDEX (item_sighting_holder)";
 
-    /** The items outside a territory, those of them with a named place, and how many count when each source has one voice. */
-    private record Voices(long voices, long items, long namedItems) {
+    /** The items outside a territory, those of them with a named place, how many count when each source has one voice, and when each case has too. */
+    private record Voices(long voices, long items, long namedItems, long trips) {
         long repeatedItems() {
             return items - voices;
         }
@@ -142,15 +137,12 @@ public record FilteredCheckTotalQueries(
                 .toList();
     }
 
-    /**
-     * A ranking accuses, so it counts voices, and leaves out the partners that only one source speaks against. Presents leave each city, so goods
-     * within the country put a partner into it only when they have raised an alert.
-     */
+    /** A ranking accuses, so it counts voices, goes by trips, and has only the partners that {@link DivertedItemQueries} suspects. */
     public List<PartnerDiversionRank> partners() {
         return ranks(suspects(BY_CITY, ofFilter()), BY_CITY);
     }
 
-    /** The first of {@link #partners}. No partner has more voices than items, so those with few items need no counting. */
+    /** The first of {@link #partners}. No partner has more trips than items, so those with few items need no counting. */
     List<PartnerDiversionRank> leaders(int rowsMax) {
         if (kept.isEmpty()) {
             return ranks(first(suspects(BY_CITY, ofFilter()), rowsMax), BY_CITY);
@@ -161,7 +153,7 @@ public record FilteredCheckTotalQueries(
         // twice as many each time, because few of many partners may be suspected
         for (int from = 0; from < byItems.size(); from = 2 * from + rowsMax) {
             long itemsMax = byItems.get(from).getValue().items();
-            if (leading.size() == rowsMax && leading.values().stream().allMatch(one -> one.voices() > itemsMax)) {
+            if (leading.size() == rowsMax && leading.values().stream().allMatch(one -> one.trips() > itemsMax)) {
                 break;
             }
             List<String> next = byItems.stream()
@@ -179,49 +171,34 @@ public record FilteredCheckTotalQueries(
     private static Map<String, Voices> first(Map<String, Voices> voices, int rowsMax) {
         Map<String, Voices> first = new HashMap<>(voices);
         first.keySet()
-                .retainAll(mostFirst(counted(voices))
-                        .limit(rowsMax)
-                        .map(Map.Entry::getKey)
-                        .toList());
+                .retainAll(ranked(voices).limit(rowsMax).map(Map.Entry::getKey).toList());
         return first;
     }
 
     private Map<String, Voices> suspects(String index, Sql condition) {
-        List<String> accused = AlertRepository.accusedPartners(
-                        AlertKind.DIVERSION, Duration.ofDays(firstDay()).toMillis())
-                .texts(session);
-        return voices(
-                index,
-                "holder",
-                condition,
-                Sql.of(
-                        "NOT " + CheckSightingRepository.OF_ONE_SOURCE + " AND (SUM(abroad) >= ? OR holder IN (?))",
-                        RANKED_FROM_ITEMS_ABROAD,
-                        accused));
+        return voices(index, "holder", condition, DivertedItemQueries.isSuspected(session, firstDay()));
     }
 
     private List<PartnerDiversionRank> ranks(Map<String, Voices> voices, String index) {
-        Map<String, OutOfTerritoryItems> outside = counted(voices);
         Map<String, Long> placed = Sql.of(
                         "SELECT holder, COUNT(DISTINCT ref, item_index) FROM " + OF_PARTNERS
                                 + " WHERE holder IN (?) AND place <> '' AND concern <> 'SOLD' AND ? GROUP BY holder",
-                        outside.keySet(),
+                        voices.keySet(),
                         ofPeriodAndProduct())
                 .sums(session);
-        Map<String, Map<String, OutOfTerritoryItems>> areas = areasOf(outside.keySet(), index);
+        Map<String, Map<String, OutOfTerritoryItems>> areas = areasOf(voices.keySet(), index);
         Map<String, Long> alerts = Sql.of("SELECT partner, COUNT(*) FROM alert WHERE closed_as = 0 GROUP BY partner")
                 .sums(session);
         Map<String, String> names = byKey(
-                Sql.of("SELECT party_id AS group_key, name FROM partner WHERE party_id IN (?)", outside.keySet()),
+                Sql.of("SELECT party_id AS group_key, name FROM partner WHERE party_id IN (?)", voices.keySet()),
                 row -> row.getString("name"));
-        return mostFirst(outside)
+        return ranked(voices)
                 .map(sum -> new PartnerDiversionRank(
                         sum.getKey(),
                         names.getOrDefault(sum.getKey(), sum.getKey()),
-                        sum.getValue(),
-                        placed.getOrDefault(sum.getKey(), 0L)
-                                - Objects.requireNonNull(voices.get(sum.getKey()))
-                                        .repeatedItems(),
+                        sum.getValue().counted(),
+                        sum.getValue().trips(),
+                        placed.getOrDefault(sum.getKey(), 0L) - sum.getValue().repeatedItems(),
                         top(areas.getOrDefault(sum.getKey(), Map.of()), AreaHierarchy::region),
                         top(areas.getOrDefault(sum.getKey(), Map.of()), area -> area),
                         alerts.getOrDefault(sum.getKey(), 0L)))
@@ -325,17 +302,24 @@ public record FilteredCheckTotalQueries(
         return byKey(
                 Sql.of(
                         "SELECT " + key + " AS group_key, " + CheckSightingRepository.VOICES + " AS voices, "
-                                + ITEM_COUNTS + " FROM " + index + " WHERE concern = ? AND ? GROUP BY 1 HAVING ?",
+                                + CheckSightingRepository.TRIPS + " AS trips, " + ITEM_COUNTS + " FROM " + index
+                                + " WHERE concern = ? AND ? GROUP BY 1 HAVING ?",
                         CheckConcern.OUTSIDE.name(),
                         condition,
                         having),
-                row -> new Voices(row.getLong("voices"), row.getLong("items"), row.getLong("named_items")));
+                row -> new Voices(
+                        row.getLong("voices"),
+                        row.getLong("items"),
+                        row.getLong("named_items"),
+                        Math.min(row.getLong("voices"), row.getLong("trips"))));
     }
 
-    private static Map<String, OutOfTerritoryItems> counted(Map<String, Voices> voices) {
+    private static Stream<Map.Entry<String, Voices>> ranked(Map<String, Voices> voices) {
         return voices.entrySet().stream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, sum -> sum.getValue().counted()));
+                .sorted(Map.Entry.<String, Voices>comparingByValue(Comparator.comparingLong(Voices::trips)
+                                .thenComparingLong(Voices::voices)
+                                .reversed())
+                        .thenComparing(Map.Entry::getKey));
     }
 
     private Sql ofFilter() {

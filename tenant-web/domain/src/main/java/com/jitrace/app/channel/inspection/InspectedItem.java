@@ -9,6 +9,7 @@ import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.text.Texts;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What the record says of a code that a seller offers.
@@ -34,7 +35,10 @@ public record InspectedItem(
         TESTER,
         PART,
         OUTSIDE,
-        ENDED_PARTNER
+        NOT_SHIPPED,
+        ENDED_PARTNER,
+        /** The territory has only a part of the place that was named. */
+        PLACE_TOO_WIDE
     }
 
     /** @param place any area, or "" */
@@ -52,8 +56,11 @@ public record InspectedItem(
         } else if (item.stage().equals(ItemState.CONSUMED)) {
             return Sign.PART;
         }
-        return switch (item.concern(CheckLocation.named(place))) {
-            case NONE -> verdict.label().isExpired() ? Sign.EXPIRED : Sign.FITS;
+        CheckLocation location = CheckLocation.named(place);
+        boolean tooWide = item.way().needsCity(location) || item.way().needsCounty(location);
+        return switch (item.concern(location)) {
+            case NONE -> verdict.label().isExpired() ? Sign.EXPIRED : tooWide ? Sign.PLACE_TOO_WIDE : Sign.FITS;
+            case NOT_SHIPPED -> Sign.NOT_SHIPPED;
             case LOST, MISSING -> Sign.LOST;
             case NOT_RELEASED, CANCELLED -> Sign.NOT_FOR_SALE;
             case SOLD -> Sign.SOLD;
@@ -64,7 +71,12 @@ public record InspectedItem(
 
     /** Testers and the parts of sets are on honest shelves too. */
     public boolean isSuspect() {
-        return sign != Sign.FITS && sign != Sign.TESTER && sign != Sign.PART && sign != Sign.HIDDEN_CODE;
+        return !Set.of(Sign.FITS, Sign.TESTER, Sign.PART, Sign.HIDDEN_CODE, Sign.PLACE_TOO_WIDE)
+                .contains(sign);
+    }
+
+    InspectedItem withLine(Optional<CaseItemGroup> found) {
+        return new InspectedItem(scanned, sign, product, item, found);
     }
 
     /** To whom it was shipped and when, or "" for a code that is not the brand's. */

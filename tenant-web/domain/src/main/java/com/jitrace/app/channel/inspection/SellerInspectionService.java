@@ -5,7 +5,6 @@ import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRecorder;
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.alert.AlertStrength;
-import com.jitrace.app.channel.casefacts.CaseItemGroup;
 import com.jitrace.app.channel.casefacts.SellerVisitItemQueries;
 import com.jitrace.app.channel.casework.AlertCaseActionKind;
 import com.jitrace.app.channel.casework.CaseTimelineEntry;
@@ -51,6 +50,8 @@ public class SellerInspectionService {
     private final UnitOfWork unitOfWork;
     private final VerdictService verdictService;
     private final CodeLookup codeLookup;
+    private final InspectedUnitReader inspectedUnitReader;
+    private final OnlineSellerMatcher onlineSellerMatcher;
     private final AlertRecorder alertRecorder;
     private final AlertRepository alertRepository;
     private final SellerVisitItemQueries sellerVisitItemQueries;
@@ -61,6 +62,8 @@ public class SellerInspectionService {
             UnitOfWork unitOfWork,
             VerdictService verdictService,
             CodeLookup codeLookup,
+            InspectedUnitReader inspectedUnitReader,
+            OnlineSellerMatcher onlineSellerMatcher,
             AlertRecorder alertRecorder,
             AlertRepository alertRepository,
             SellerVisitItemQueries sellerVisitItemQueries,
@@ -68,6 +71,8 @@ public class SellerInspectionService {
         this.unitOfWork = unitOfWork;
         this.verdictService = verdictService;
         this.codeLookup = codeLookup;
+        this.inspectedUnitReader = inspectedUnitReader;
+        this.onlineSellerMatcher = onlineSellerMatcher;
         this.alertRecorder = alertRecorder;
         this.alertRepository = alertRepository;
         this.sellerVisitItemQueries = sellerVisitItemQueries;
@@ -79,18 +84,33 @@ public class SellerInspectionService {
      * @param city or ""
      */
     public InspectedItem lookUp(String scanned, String place, String city) {
-        return codeLookup
+        List<InspectedItem> all = itemsOf(scanned, SellerInspection.area(place, city));
+        InspectedItem gravest =
+                all.stream().filter(InspectedItem::isSuspect).findFirst().orElse(all.getFirst());
+        return gravest.withLine(
+                gravest.item().map(item -> unitOfWork.inTransaction(() -> sellerVisitItemQueries.line(item))));
+    }
+
+    /** One for a code or any other text, and one for each item of a case. */
+    private List<InspectedItem> itemsOf(String scanned, String area) {
+        List<Code> codes = codeLookup
                 .read(unitOfWork.user().organisation(), scanned)
                 .filter(code -> isIssued(code, HiddenCodeUrl.read(scanned)))
-                .map(code -> known(scanned, verdictService.look(code.value()), SellerInspection.area(place, city)))
-                .orElseGet(() -> new InspectedItem(
-                        HiddenCodeUrl.withoutHiddenCode(scanned),
-                        CodeLookup.isHiddenCodeAlone(scanned)
-                                ? InspectedItem.Sign.HIDDEN_CODE
-                                : InspectedItem.Sign.NOT_ISSUED,
-                        "",
-                        Optional.empty(),
-                        Optional.empty()));
+                .map(List::of)
+                .orElseGet(() -> inspectedUnitReader.codesIn(scanned));
+        if (codes.isEmpty()) {
+            return List.of(new InspectedItem(
+                    HiddenCodeUrl.withoutHiddenCode(scanned),
+                    CodeLookup.isHiddenCodeAlone(scanned)
+                            ? InspectedItem.Sign.HIDDEN_CODE
+                            : InspectedItem.Sign.NOT_ISSUED,
+                    "",
+                    Optional.empty(),
+                    Optional.empty()));
+        }
+        return codes.stream()
+                .map(code -> known(scanned, verdictService.look(code.value()), area))
+                .toList();
     }
 
     /** A cap that was made from a photo of the outer label has the right code and a wrong hidden one. */
@@ -112,7 +132,7 @@ public class SellerInspectionService {
                 InspectedItem.sign(answer.verdict(), item, place),
                 answer.verdict().product().map(ProductData::name).orElse(""),
                 Optional.of(item),
-                Optional.of(unitOfWork.inTransaction(() -> sellerVisitItemQueries.line(item))));
+                Optional.empty());
     }
 
     /** Opens a case, and gives it to the signed-in person. */
@@ -124,8 +144,13 @@ public class SellerInspectionService {
         // a link and its typed code are one item
         Map<Object, InspectedItem> shelf = new LinkedHashMap<>();
         for (String code : visit.codes()) {
-            InspectedItem one = lookUp(code, visit.place(), visit.city());
-            shelf.putIfAbsent(one.line().<Object>map(CaseItemGroup::items).orElse(code), one);
+            for (InspectedItem one : itemsOf(code, visit.area())) {
+                shelf.putIfAbsent(
+                        one.item()
+                                .<Object>map(item -> List.of(item.ref(), item.index()))
+                                .orElse(code),
+                        one);
+            }
         }
         AlertFinding finding = finding(visit, List.copyOf(shelf.values()));
         return new Opened(unitOfWork.inTransaction(() -> {
@@ -173,15 +198,19 @@ public class SellerInspectionService {
                         ? new AlertFinding.Goods(products.getFirst(), "", "", -1)
                         : AlertFinding.Goods.MIXED,
                 new AlertFinding.Extent(shelf.size(), 1, visit.place().isEmpty() ? List.of() : List.of(visit.area())),
-                reasons(visit, shelf));
+                reasons(visit, shelf, products));
     }
 
-    private List<AlertFinding.Reason> reasons(SellerInspection visit, List<InspectedItem> shelf) {
+    private List<AlertFinding.Reason> reasons(
+            SellerInspection visit, List<InspectedItem> shelf, List<String> products) {
         // a known city is named as the alert's place, in the reader's language
         String city = AdministrativeDivisions.known(visit.area()) ? "" : visit.city();
         List<AlertFinding.Reason> reasons = new ArrayList<>(List.of(
                 new AlertFinding.Reason("seller", visit.seller() + (city.isEmpty() ? "" : ", " + city)),
                 new AlertFinding.Reason("visited-by", unitOfWork.user().displayName())));
+        unitOfWork
+                .readOnly(() -> onlineSellerMatcher.reason(visit, products, unitOfWork.now()))
+                .ifPresent(reason -> reasons.add(1, reason));
         shelf.stream()
                 .collect(Collectors.groupingBy(InspectedItem::sign, TreeMap::new, Collectors.counting()))
                 .forEach((sign, count) -> reasons.add(new AlertFinding.Reason(

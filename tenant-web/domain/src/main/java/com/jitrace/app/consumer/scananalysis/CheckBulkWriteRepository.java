@@ -236,11 +236,12 @@ final class CheckBulkWriteRepository {
         write(
                 sightings,
                 "item_sighting (ref, item_index, holder, place, guessed, concern, product_id, lot, origin, epoch_day, abroad, source_hash,"
-                        + " division, origin_division, located, neighbour)",
+                        + " division, origin_division, located, neighbour, case_id, county_unknown)",
                 "second_source_hash = IF(second_source_hash = 0 AND source_hash <> VALUES(source_hash), VALUES(source_hash), second_source_hash)"
                         + ", located = IF(" + clearer + ", VALUES(located), located), division = IF(" + clearer
                         + ", VALUES(division), division)"
-                        + ", neighbour = LEAST(neighbour, VALUES(neighbour))");
+                        + ", neighbour = LEAST(neighbour, VALUES(neighbour))"
+                        + ", county_unknown = LEAST(county_unknown, VALUES(county_unknown))");
     }
 
     private void write(List<List<?>> rows, String into, String ifPresent) {
@@ -255,7 +256,10 @@ final class CheckBulkWriteRepository {
             return sight(check, sourceHash, new Place(sale.region(), false), sale, CheckConcern.OUTSIDE);
         }
         CheckLocation location = place.guessed() ? CheckLocation.named(place.region()) : check.location();
-        return sight(check, sourceHash, place, location, item.concern(location));
+        CheckConcern concern = item.concern(location);
+        // a factory's own network is often guessed far away
+        boolean excused = concern == CheckConcern.NOT_SHIPPED && place.guessed();
+        return sight(check, sourceHash, place, location, excused ? CheckConcern.NONE : concern);
     }
 
     private Optional<SuspiciousCheckEvent> sight(
@@ -291,7 +295,9 @@ final class CheckBulkWriteRepository {
                 division,
                 divisionOnly(AdministrativeDivisions.city(origin)),
                 location.located(),
-                fit == ItemExpectedLocation.Fit.NEIGHBOUR));
+                fit == ItemExpectedLocation.Fit.NEIGHBOUR,
+                item.way().shipping().caseId(),
+                item.way().needsCounty(location)));
         return fits
                 ? Optional.empty()
                 : Optional.of(new SuspiciousCheckEvent(

@@ -8,6 +8,8 @@ public enum CheckConcern {
     /** A receiver has reported the item missing. */
     MISSING,
     NOT_RELEASED,
+    /** The item is far from the brand's stock, and the brand records its shipments. */
+    NOT_SHIPPED,
     /** The code is cancelled, or the item was destroyed or written off. */
     CANCELLED,
     /** The item is with a partner whose authorisations have all ended. */

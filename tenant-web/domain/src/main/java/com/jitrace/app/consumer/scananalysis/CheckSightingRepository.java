@@ -20,6 +20,16 @@ public record CheckSightingRepository(
             LEAST(COUNT(DISTINCT ref, item_index), GREATEST(COUNT(DISTINCT NULLIF(second_source_hash, 0)),
               COUNT(DISTINCT NULLIF(source_hash, 0)) + COUNT(DISTINCT ref, IF(source_hash = 0, item_index, NULL))))""";
 
+    /** What a row's item travelled as: its case, or else itself. */
+    public static final String CASE_OR_ITEM = "IF(case_id = '', CONCAT(ref, item_index), case_id)";
+
+    /**
+     * Counts the trips among such rows: one for each case and each loose item, because a case is one present. A unit counts once more for each
+     * further dozen of its items, so that a pallet without cases is not taken for one.
+     */
+    public static final String TRIPS =
+            "GREATEST(COUNT(DISTINCT " + CASE_OR_ITEM + "), CEIL(COUNT(DISTINCT ref, item_index) / 12))";
+
     /** Whether such rows, at least one, all come from one source. */
     public static final String OF_ONE_SOURCE =
             "(MIN(source_hash) > 0 AND MIN(source_hash) = MAX(source_hash) AND MAX(second_source_hash) = 0)";
@@ -93,6 +103,11 @@ public record CheckSightingRepository(
         return and("NOT guessed");
     }
 
+    /** Those that stand for a recorded sale. */
+    public CheckSightingRepository ofSales() {
+        return and("sold_there");
+    }
+
     public CheckSightingRepository namedOrAbroad() {
         return and("NOT guessed OR abroad");
     }
@@ -128,6 +143,12 @@ public record CheckSightingRepository(
 
     public int voices() {
         return (int) Sql.of("SELECT " + VOICES + " FROM item_sighting WHERE ?", condition)
+                .number(session);
+    }
+
+    /** See {@link #TRIPS}. */
+    public int trips() {
+        return (int) Sql.of("SELECT " + TRIPS + " FROM item_sighting WHERE ?", condition)
                 .number(session);
     }
 

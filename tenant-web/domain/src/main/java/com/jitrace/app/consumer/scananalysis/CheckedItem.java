@@ -56,6 +56,8 @@ public record CheckedItem(
             return CheckConcern.MISSING;
         } else if (way.partnerEnded()) {
             return CheckConcern.ENDED_PARTNER;
+        } else if (way.lacksShipmentTo(location)) {
+            return CheckConcern.NOT_SHIPPED;
         }
         return location.isEmpty() || way.fit(location) == ItemExpectedLocation.Fit.INSIDE
                 ? CheckConcern.NONE

@@ -9,6 +9,9 @@ public record DestinationCheckShare(int items, int checked) {
 
     public static final DestinationCheckShare NONE = new DestinationCheckShare(0, 0);
 
+    /** We assume that so many of an honest county dealer's buyers live in one other county of its city. */
+    public static final double USUAL_IN_NEXT_COUNTY = 0.2;
+
     /** Fewer items can be the presents of one buyer. */
     private static final int ITEMS_MIN = 5;
 
@@ -46,6 +49,13 @@ public record DestinationCheckShare(int items, int checked) {
     private double asUsual(int assumedItems) {
         return Math.clamp(
                 (double) (items + assumedItems) / (checked + ASSUMED_CHECKED), USUAL_SHARE_MIN, USUAL_SHARE_MAX);
+    }
+
+    /** The same share with the weight of fewer observations, because the items of one case travel together. */
+    public DestinationCheckShare asTrips(int trips) {
+        return trips >= items || trips == 0
+                ? this
+                : new DestinationCheckShare(trips, Math.toIntExact((long) checked * trips / items));
     }
 
     public long percent() {

@@ -11,7 +11,7 @@ import org.hibernate.Session;
 
 /**
  * Reads to which destinations of their own country partners' goods went, in the caller's transaction on the brand's database. A destination is a city
- * in the partner's region, or another region as a whole. Guessed places have none.
+ * in the partner's region, another county of its city, or another region as a whole. Guessed places have none.
  *
  * @param firstDay with {@code lastDay}, the period in which a partner's lots are added up; days since 1970, UTC
  */
@@ -76,6 +76,11 @@ public record DiversionDestinationQueries(
 
     public CheckSightingRepository onRoute(CheckSightingRepository some, Route route) {
         return some.and("?", in(List.of(route.destination())));
+    }
+
+    /** Those that could have been seen on the route. For a county, a consumer who chose none is neither inside nor outside. */
+    public CheckSightingRepository comparableWith(CheckSightingRepository some, Route route) {
+        return AdministrativeDivisions.isCounty(route.destination()) ? some.and("NOT county_unknown") : some;
     }
 
     public CheckSightingRepository withoutNeighbours(CheckSightingRepository some) {

@@ -5,7 +5,9 @@ import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.mark.GoodsMarkKind;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Where the record has one item, and where it may be offered.
@@ -20,9 +22,13 @@ public record ItemExpectedLocation(
         boolean withPartner,
         LastRecord lastRecord,
         Destination destination,
+        Shipping shipping,
         boolean missing,
         boolean partnerEnded,
         GoodsMarkKind mark) {
+
+    /** So far from its site, a brand's own people and local buyers carry goods. */
+    private static final int NEAR_SITE_KILOMETRES = 100;
 
     /** The way of an item about which the record says nothing. */
     public static final ItemExpectedLocation UNKNOWN =
@@ -44,6 +50,14 @@ public record ItemExpectedLocation(
         }
     }
 
+    /**
+     * How the item leaves the brand.
+     *
+     * @param caseId the unit that held it when it was shipped to its holder, or that holds it at the brand; or ""
+     * @param awaited whether it is in the stock of a brand that records its shipments
+     */
+    public record Shipping(String caseId, boolean awaited) {}
+
     /** The way of an item that is still where it was last recorded. */
     public ItemExpectedLocation(
             String holder,
@@ -58,6 +72,7 @@ public record ItemExpectedLocation(
                 withPartner,
                 new LastRecord(AreaHierarchy.region(lastPlace), lastPlace, true),
                 new Destination(territory, AdministrativeDivisions.city(AreaHierarchy.fromChain(lastPlace)), false),
+                new Shipping("", false),
                 missing,
                 partnerEnded,
                 mark);
@@ -126,6 +141,47 @@ public record ItemExpectedLocation(
                                 .anyMatch(area -> AdministrativeDivisions.isNextTo(area, location.area()))
                 ? Fit.NEIGHBOUR
                 : Fit.OUTSIDE;
+    }
+
+    /** Whether the place is a region or country of which the partner has only some cities. */
+    public boolean needsCity(CheckLocation location) {
+        return !AdministrativeDivisions.isCity(AdministrativeDivisions.city(location.area()))
+                && touchesOnly(location, AdministrativeDivisions::known);
+    }
+
+    /** Whether the place is a city of which the partner has only some counties. A position tells no more than that. */
+    public boolean needsCounty(CheckLocation location) {
+        return AdministrativeDivisions.isCity(location.area())
+                && touchesOnly(location, AdministrativeDivisions::isCounty)
+                && location.areas()
+                        .noneMatch(city -> isAtLastRecord(city)
+                                || (covers(city) && territory().containsAll(AdministrativeDivisions.countiesIn(city))));
+    }
+
+    private boolean touchesOnly(CheckLocation location, Predicate<String> kind) {
+        List<String> touched = territory().stream()
+                .filter(area -> location.areas().anyMatch(one -> AreaHierarchy.overlap(area, one)))
+                .toList();
+        return withPartner && !touched.isEmpty() && touched.stream().allMatch(kind);
+    }
+
+    /** Whether the item could get there only by a shipment, and has none although its brand records them. */
+    public boolean lacksShipmentTo(CheckLocation location) {
+        return shipping.awaited() && !location.isEmpty() && location.areas().noneMatch(this::isNearLastPlace);
+    }
+
+    private boolean isNearLastPlace(String area) {
+        String site = cityOf(lastPlace());
+        String city = cityOf(area);
+        return AreaHierarchy.overlap(site, city)
+                || (AdministrativeDivisions.isCity(site)
+                        && AdministrativeDivisions.isCity(city)
+                        && AdministrativeDivisions.kilometres(site, city).stream()
+                                .anyMatch(kilometres -> kilometres <= NEAR_SITE_KILOMETRES));
+    }
+
+    private static String cityOf(String place) {
+        return AdministrativeDivisions.city(AreaHierarchy.fromChain(place));
     }
 
     /** Whether the place is in a country in which the partner has no territory. */

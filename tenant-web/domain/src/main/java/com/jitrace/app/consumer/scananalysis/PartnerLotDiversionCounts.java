@@ -15,7 +15,7 @@ public record PartnerLotDiversionCounts(
     private static final double MARGIN_ABROAD = 0.25;
 
     /** Presents scatter too. */
-    private static final int SCATTERED_ITEMS_MIN = 20;
+    public static final int SCATTERED_ITEMS_MIN = 20;
 
     /** Addresses often name the wrong province, so guessed places need this many times the items, and half of the lot. */
     private static final int GUESSED_ITEMS_FACTOR = 5;

@@ -218,13 +218,16 @@ class ItemFactsReader {
             SalesTerritoryFinder all, String ref, ItemState state, CodeBatchDataPresenceFlags flags) {
         String party = SalesTerritoryFinder.holderOf(state);
         if (!all.isPartner(party)) {
-            return new SalesTerritoryFinder.Holder(PartnerTerritory.NONE, 0, flags.territoryHidden());
+            boolean awaitsShipment = state.status().equals(ItemState.RELEASED)
+                    && sharedVerdictFactsReader.recordsShipments(all.brandParty(), all.time());
+            return new SalesTerritoryFinder.Holder(PartnerTerritory.NONE, 0, flags.territoryHidden(), awaitsShipment);
         }
         return new SalesTerritoryFinder.Holder(
                 territoryQueries.cached(party, all.authorisations().of(party)),
                 flags.anyConfirmed() && !state.addressee().isEmpty()
                         ? confirmations.confirmedAt(ref, state.custody())
                         : 0,
-                flags.territoryHidden());
+                flags.territoryHidden(),
+                false);
     }
 }

@@ -3,6 +3,7 @@ package com.jitrace.app.consumer.verification;
 import com.ibm.icu.text.ListFormatter;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Texts;
 import java.util.ArrayList;
@@ -95,12 +96,30 @@ public final class PlaceComparisonWording {
                 && verdict.isSaid(VerdictRules.IN_MARKET)
                 && !destination.isEmpty()
                 && !AreaHierarchy.overlap(destination, verdict.place());
-        return withinTolerance
-                ? Optional.of(text.say("place.tolerance"))
-                : Stream.of(VerdictRules.NEIGHBOURING, VerdictRules.TOO_WIDE)
-                        .filter(verdict::isSaid)
-                        .findFirst()
-                        .map(detail -> text.say("why." + detail));
+        if (withinTolerance) {
+            return Optional.of(text.say("place.tolerance"));
+        } else if (verdict.isSaid(VerdictRules.OTHER_REGION) && AreaHierarchy.overlap(destination, verdict.place())) {
+            return Optional.of(text.say("place.other-county"));
+        }
+        return Stream.of(
+                        VerdictRules.NEIGHBOURING,
+                        VerdictRules.TOO_WIDE,
+                        VerdictRules.COUNTY_NEEDED,
+                        VerdictRules.NOT_SHIPPED)
+                .filter(verdict::isSaid)
+                .findFirst()
+                .map(detail -> text.say("why." + detail));
+    }
+
+    /** The cities among whose counties the consumer is asked to choose: their own, and those of the territory that are as near. */
+    public List<String> citiesOfCountyChoice() {
+        CheckLocation consumer = comparison.consumer();
+        return consumer.areas()
+                .filter(city -> verdict.isSaid(VerdictRules.COUNTY_NEEDED))
+                .filter(city -> city.equals(consumer.area())
+                        || comparison.territoryHidden()
+                        || AreaHierarchy.overlap(comparison.territory(), city))
+                .toList();
     }
 
     /** The answer to the question of the place. Its own texts say "you chose", which a position is not. */

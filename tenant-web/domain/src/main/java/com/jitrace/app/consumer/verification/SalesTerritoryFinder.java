@@ -35,8 +35,10 @@ public record SalesTerritoryFinder(
      *
      * @param deliveryConfirmedAt when the brand last confirmed that such goods have reached it, or 0
      * @param hidden whether the brand hides the names of territories from consumers
+     * @param awaitsShipment whether the item is in the stock of a brand that records its shipments
      */
-    public record Holder(PartnerTerritory territory, long deliveryConfirmedAt, boolean hidden) {}
+    public record Holder(
+            PartnerTerritory territory, long deliveryConfirmedAt, boolean hidden, boolean awaitsShipment) {}
 
     public SalesTerritoryFinder(
             String brandParty,
@@ -59,7 +61,7 @@ public record SalesTerritoryFinder(
     /** By the authorisations alone. */
     ItemExpectedLocation wayOf(ItemState state, List<Verdict.Step> journey, boolean missing, GoodsMarkKind mark) {
         PartnerTerritory territory = PartnerTerritory.of(authorisations.of(holderOf(state)), List.of());
-        return wayOf(state, journey, missing, mark, new Holder(territory, 0, false));
+        return wayOf(state, journey, missing, mark, new Holder(territory, 0, false, false));
     }
 
     ItemExpectedLocation wayOf(
@@ -79,6 +81,7 @@ public record SalesTerritoryFinder(
                     false,
                     new ItemExpectedLocation.LastRecord(region, place, true),
                     new ItemExpectedLocation.Destination(markets(List.of()), cityOf(place), known.hidden()),
+                    new ItemExpectedLocation.Shipping(state.unit(), known.awaitsShipment()),
                     missing,
                     false,
                     mark);
@@ -105,6 +108,8 @@ public record SalesTerritoryFinder(
                 true,
                 new ItemExpectedLocation.LastRecord(region, place, fits),
                 new ItemExpectedLocation.Destination(areas, origin, known.hidden()),
+                new ItemExpectedLocation.Shipping(
+                        shipment.map(event -> event.prior().unit()).orElse(""), false),
                 missing,
                 authorisations.of(holder).stream().noneMatch(one -> one.lasts(time) && one.from() <= time),
                 mark);

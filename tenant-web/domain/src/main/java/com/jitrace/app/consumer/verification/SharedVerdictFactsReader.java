@@ -19,10 +19,12 @@ import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.CertifiedProduct;
 import com.jitrace.app.sync.readmodel.ChainRecordStatusQueries;
+import com.jitrace.app.sync.readmodel.GoodsSumQueries;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -46,6 +48,11 @@ class SharedVerdictFactsReader {
                     AlertRepository.TABLES)
             .flatMap(List::stream)
             .toArray(String[]::new));
+    private static final QueryCache.Query<Boolean> SHIPS = new QueryCache.Query<>(GoodsSumQueries.HOLDINGS_TABLE);
+
+    /** A brand that has recorded no shipment for so long does not record them. */
+    private static final int SHIPMENT_DAYS = 365;
+
     private static final QueryCache.Query<LotFacts> LOT = new QueryCache.Query<>(
             "production_lot", ChainRecordStatusQueries.LOTS_TABLE, "opening" + QueryCache.OLD_ROWS);
     private static final QueryCache.Query<Optional<ProductData>> EARLIER_SHEET =
@@ -70,6 +77,7 @@ class SharedVerdictFactsReader {
     private final VerdictFactQueries verdictFactQueries;
     private final ProductRepository productRepository;
     private final LotRepository lotRepository;
+    private final GoodsSumQueries goodsSumQueries;
     private final BatchLotAndProductQueries batchLotAndProductQueries;
 
     @Inject
@@ -81,6 +89,7 @@ class SharedVerdictFactsReader {
             VerdictFactQueries verdictFactQueries,
             ProductRepository productRepository,
             LotRepository lotRepository,
+            GoodsSumQueries goodsSumQueries,
             BatchLotAndProductQueries batchLotAndProductQueries) {
         this.productCatalogue = productCatalogue;
         this.readModelQueries = readModelQueries;
@@ -89,6 +98,7 @@ class SharedVerdictFactsReader {
         this.verdictFactQueries = verdictFactQueries;
         this.productRepository = productRepository;
         this.lotRepository = lotRepository;
+        this.goodsSumQueries = goodsSumQueries;
         this.batchLotAndProductQueries = batchLotAndProductQueries;
     }
 
@@ -108,6 +118,13 @@ class SharedVerdictFactsReader {
 
     CodeBatchDataPresenceFlags flags(IssuedItem item) {
         return cache.get(FLAGS, List.of(item.ref()), () -> verdictFactQueries.batchFlags(item.ref(), item.productId()));
+    }
+
+    /** Whether the brand has recorded a shipment to a partner in the last year. */
+    boolean recordsShipments(String brandParty, long now) {
+        long since =
+                Duration.ofDays(Duration.ofMillis(now).toDays() - SHIPMENT_DAYS).toMillis();
+        return cache.get(SHIPS, List.of(brandParty, since), () -> goodsSumQueries.hasShippedSince(brandParty, since));
     }
 
     /** @param id "" for an item without a lot */

@@ -57,6 +57,12 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
     /** A region or country of which the territory has only some cities. */
     static final String TOO_WIDE = "place.too-wide";
 
+    /** A city of which the territory has only some counties. */
+    static final String COUNTY_NEEDED = "place.county-needed";
+
+    /** Far from the brand, which records its shipments and has none for this item. */
+    static final String NOT_SHIPPED = "place.not-shipped";
+
     static final String IN_MARKET = "place.market";
     static final String ANYWHERE = "place.anywhere";
     static final String OWNED = "place.owned";
@@ -240,8 +246,12 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
                     Answer.DIFFERS,
                     facts.isWithinReach(location.region()) ? OTHER_REGION : "place.elsewhere",
                     last);
-        } else if (way.withPartner() && isWiderThan(way.territory(), location)) {
+        } else if (way.needsCity(location)) {
             return new Reason(Question.PLACE, Answer.NOT_CHECKED, TOO_WIDE, last);
+        } else if (way.needsCounty(location)) {
+            return new Reason(Question.PLACE, Answer.NOT_CHECKED, COUNTY_NEEDED, last);
+        } else if (way.lacksShipmentTo(location)) {
+            return new Reason(Question.PLACE, Answer.NOT_CHECKED, NOT_SHIPPED, last);
         }
         boolean inMarket =
                 location.areas().anyMatch(area -> way.covers(area) || (!way.withPartner() && facts.isAtHome(area)));
@@ -251,19 +261,10 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
         if (atLastPlace || (!inMarket && way.withPartner() && !way.territory().isEmpty())) {
             return new Reason(Question.PLACE, Answer.FITS, "place.fits", last);
         }
-        // goods leave a brand without a recorded shipment too
+        // goods leave a brand that records no shipments too
         return inMarket
                 ? new Reason(Question.PLACE, Answer.FITS, IN_MARKET, location.region())
                 : new Reason(Question.PLACE, Answer.NOT_CHECKED, "place.nothing-recorded", "");
-    }
-
-    private static boolean isWiderThan(Set<String> territory, CheckLocation location) {
-        List<String> inside = territory.stream()
-                .filter(area -> location.areas().anyMatch(one -> AreaHierarchy.overlap(area, one)))
-                .toList();
-        return !AdministrativeDivisions.isCity(AdministrativeDivisions.city(location.area()))
-                && !inside.isEmpty()
-                && inside.stream().allMatch(AdministrativeDivisions::known);
     }
 
     /** Whether one of the consumer's cities is that of the place. Towns as close as Lyon and Villeurbanne count as one. */

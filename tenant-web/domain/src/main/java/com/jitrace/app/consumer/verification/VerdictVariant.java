@@ -18,6 +18,7 @@ record VerdictVariant(String key, String colour) {
 
     static final VerdictVariant STALE = new VerdictVariant("OPEN.stale", "blue");
     static final VerdictVariant NO_PLACES = new VerdictVariant("OPEN.noplace", "blue");
+    static final VerdictVariant NOT_SHIPPED = new VerdictVariant("OPEN.not-shipped", "blue");
     static final VerdictVariant SOLD = new VerdictVariant("SOLD", "blue");
     static final VerdictVariant REPEATED = new VerdictVariant("REPEATED", "amber");
     static final VerdictVariant OFTEN_SINCE_SALE = new VerdictVariant("SOLD.often", "amber");
@@ -173,10 +174,13 @@ record VerdictVariant(String key, String colour) {
             return new VerdictVariant("OPEN.partner-ended", "blue");
         } else if (verdict.mayLackWarning()) {
             return new VerdictVariant("OPEN.restored", "blue");
+        } else if (verdict.isSaid(VerdictRules.NOT_SHIPPED)) {
+            return NOT_SHIPPED;
         }
         boolean undecided = verdict.place().isEmpty()
                 || verdict.isSaid(VerdictRules.NEIGHBOURING)
-                || verdict.isSaid(VerdictRules.TOO_WIDE);
+                || verdict.isSaid(VerdictRules.TOO_WIDE)
+                || verdict.isSaid(VerdictRules.COUNTY_NEEDED);
         return NfcTagVerdictRules.invitation(verdict).orElse(undecided ? ON_RECORD : NO_PLACES);
     }
 }

@@ -127,7 +127,8 @@ public final class VerdictWording {
 
     /** Also outside the territory, because a buyer would lie about their place if it cost the voucher. */
     public boolean earnsVoucher() {
-        return isGoodNews() || (isMeantForOtherRegion() && !warns());
+        boolean ofPlace = isMeantForOtherRegion() || variant.equals(VerdictVariant.NOT_SHIPPED);
+        return isGoodNews() || (ofPlace && !warns());
     }
 
     /** What is said about the consumer's place and those of the item. */

@@ -7,11 +7,17 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.document.CommitmentOpening;
+import com.jitrace.app.sync.document.CommitmentOpeningRepository;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Finds an item by its printed code. Items that this organisation may not see give the same empty answer as codes that do not exist. */
 @ApplicationScoped
@@ -20,13 +26,19 @@ public class VisibleItemService {
     private final CodeLookup codeLookup;
     private final ReadModelQueries readModelQueries;
     private final CurrentUser user;
+    private final CommitmentOpeningRepository commitmentOpeningRepository;
 
     @Inject
     private RecalledGoodsService recalledGoodsService;
 
     @Inject
     VisibleItemService(
-            Databases databases, CodeLookup codeLookup, ReadModelQueries readModelQueries, CurrentUser user) {
+            Databases databases,
+            CodeLookup codeLookup,
+            ReadModelQueries readModelQueries,
+            CurrentUser user,
+            CommitmentOpeningRepository commitmentOpeningRepository) {
+        this.commitmentOpeningRepository = commitmentOpeningRepository;
         this.databases = databases;
         this.codeLookup = codeLookup;
         this.readModelQueries = readModelQueries;
@@ -61,12 +73,23 @@ public class VisibleItemService {
                 .flatMap(batch -> databases
                         .inTransaction(self, () -> {
                             ItemState state = readModelQueries.state(batch.ref(), index);
-                            return state.status().isEmpty()
-                                    ? Optional.<VisibleItem>empty()
-                                    : Optional.of(new VisibleItem(
-                                            state, readModelQueries.journey(batch.ref(), index), false));
+                            if (state.status().isEmpty()) {
+                                return Optional.<VisibleItem>empty();
+                            }
+                            List<ItemJourneyStep> journey = readModelQueries.journey(batch.ref(), index);
+                            return Optional.of(new VisibleItem(state, journey, cities(journey), false));
                         })
                         .map(known -> new VisibleItem(
-                                known.state(), known.journey(), recalledGoodsService.isRecalled(batch, index))));
+                                known.state(),
+                                known.journey(),
+                                known.cities(),
+                                recalledGoodsService.isRecalled(batch, index))));
+    }
+
+    private Map<String, String> cities(List<ItemJourneyStep> journey) {
+        return commitmentOpeningRepository
+                .findAll(journey.stream().map(ItemJourneyStep::opening).toList())
+                .stream()
+                .collect(Collectors.toMap(CommitmentOpening::commitment, opening -> opening.text("city")));
     }
 }

@@ -49,6 +49,9 @@ final class PlannedStep {
     final List<PackFinding> findings = new ArrayList<>();
     final PlannedStepStops stopped = new PlannedStepStops(this);
 
+    /** The items that it sells outside their seller's territory, each with its brand. */
+    final List<Map.Entry<OrganisationId, SoldOutsideTerritoryEvent.Sale>> soldOutside = new ArrayList<>();
+
     /** Its items and units, as the earlier steps leave them. */
     List<SelectionBrandShare> goods = List.of();
 

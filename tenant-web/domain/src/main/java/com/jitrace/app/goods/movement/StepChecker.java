@@ -73,7 +73,7 @@ class StepChecker {
         draft.rowsAreRequests = true;
         Map<Integer, ValidatedSteps> accepted = new TreeMap<>();
         decideAll(draft).steps.stream()
-                .filter(one -> one.isAccepted() && !one.stopped.isNews())
+                .filter(one -> one.isAccepted() && !one.stopped.isNews() && one.soldOutside.isEmpty())
                 .forEach(one -> accepted.put(one.step.row(), new ValidatedSteps(draft, one)));
         return accepted;
     }

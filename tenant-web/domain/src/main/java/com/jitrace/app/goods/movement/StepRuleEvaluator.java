@@ -20,12 +20,15 @@ class StepRuleEvaluator {
     private final MovementRules rules;
     private final StepCustodyChecker stepCustodyChecker;
     private final MovementDetailsValidator movementDetailsValidator;
+    private final SaleTerritoryChecker saleTerritoryChecker;
 
     @Inject
     StepRuleEvaluator(
             MovementRules rules,
             StepCustodyChecker stepCustodyChecker,
-            MovementDetailsValidator movementDetailsValidator) {
+            MovementDetailsValidator movementDetailsValidator,
+            SaleTerritoryChecker saleTerritoryChecker) {
+        this.saleTerritoryChecker = saleTerritoryChecker;
         this.rules = rules;
         this.stepCustodyChecker = stepCustodyChecker;
         this.movementDetailsValidator = movementDetailsValidator;
@@ -60,6 +63,9 @@ class StepRuleEvaluator {
         while (round.accepted().size() < checkedTogether) {
             checkedTogether = round.accepted().size();
             stepCustodyChecker.check(draft, round);
+        }
+        if (act == AuthorisableAct.SELL) {
+            saleTerritoryChecker.check(draft, round.accepted());
         }
     }
 

@@ -118,7 +118,7 @@ class StepWriter {
         for (List<PlannedEntry> ofOneAct : byAct(checked.entries())) {
             rows.addAll(send(who, ofOneAct, advised, lotIds));
         }
-        checked.stoppedSales().forEach(eventPublisher::publish);
+        checked.newsForBrands().forEach(eventPublisher::publish);
         Optional<RecordingResult.Unit> unit = checked.entries().reversed().stream()
                 .filter(entry -> entry.contents().isPresent()
                         && entry.record() == entry.event().act())

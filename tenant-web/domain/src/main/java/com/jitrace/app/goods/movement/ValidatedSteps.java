@@ -4,12 +4,14 @@ import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.organisation.event.DomainEvent;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A list of steps that the rules were asked about. Only the check makes one, so a long list is recorded without asking them twice. */
 public final class ValidatedSteps {
@@ -32,7 +34,7 @@ public final class ValidatedSteps {
     private final Map<Integer, List<PackFinding>> findingsByRow = new TreeMap<>();
     private final List<PlannedEntry> entries;
     private final List<String> openedUnits;
-    private final List<StoppedGoodsSoldEvent> stoppedSales;
+    private final List<DomainEvent> newsForBrands;
     private final int items;
 
     ValidatedSteps(MovementDraft draft, List<String> openedUnits) {
@@ -60,7 +62,9 @@ public final class ValidatedSteps {
                 .map(one -> new RefusedStep(one.step, List.copyOf(one.refusals), one.targetRefused, one.follows))
                 .toList();
         this.entries = entries;
-        this.stoppedSales = PlannedStepStops.eventsOf(good);
+        this.newsForBrands = Stream.<DomainEvent>concat(
+                        PlannedStepStops.eventsOf(good).stream(), SoldOutsideTerritoryEvent.of(good).stream())
+                .toList();
         this.openedUnits = openedUnits;
         this.items = ItemListJoiner.count(ItemListJoiner.joined(good.stream().flatMap(one -> one.items().stream())));
         IndependentStepGroup.grouped(
@@ -104,8 +108,9 @@ public final class ValidatedSteps {
         return items;
     }
 
-    List<StoppedGoodsSoldEvent> stoppedSales() {
-        return stoppedSales;
+    /** About sales of stopped goods, and sales outside a territory. */
+    List<DomainEvent> newsForBrands() {
+        return newsForBrands;
     }
 
     List<PlannedEntry> entries() {

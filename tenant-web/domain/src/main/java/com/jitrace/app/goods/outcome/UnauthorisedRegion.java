@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.outcome;
 
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Texts;
 import java.util.List;
@@ -9,7 +11,7 @@ import java.util.stream.Collectors;
  * An authorisation that fits an act but for its place.
  *
  * @param region the one that was named, or ""
- * @param allowed the ISO 3166 countries and regions in which the act is authorised
+ * @param allowed the areas in which the act is authorised
  */
 public record UnauthorisedRegion(String region, List<String> allowed) {
     private static final int NAMED_MAX = 12;
@@ -17,6 +19,23 @@ public record UnauthorisedRegion(String region, List<String> allowed) {
     /** For a sentence whose language is not known yet. */
     public String allowedCodes() {
         return String.join(", ", allowed);
+    }
+
+    /** The same with the cities and counties of a territory in place of their regions. */
+    public UnauthorisedRegion narrowedTo(List<String> territory) {
+        return new UnauthorisedRegion(
+                region,
+                allowed.stream()
+                        .flatMap(area -> partsOf(area, territory).stream())
+                        .distinct()
+                        .toList());
+    }
+
+    private static List<String> partsOf(String area, List<String> territory) {
+        List<String> parts = territory.stream()
+                .filter(part -> AreaHierarchy.overlap(area, part))
+                .toList();
+        return !parts.isEmpty() && parts.stream().allMatch(AdministrativeDivisions::known) ? parts : List.of(area);
     }
 
     String sentence(Texts texts) {

@@ -4,6 +4,7 @@ import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -53,6 +54,20 @@ public record PartnerTerritory(List<TerritoryPeriod> periods) {
     /** The same for an earlier time; empty if it had no territory then. */
     public Set<String> at(String productId, long time) {
         return areas(productId, period -> period.includes(time));
+    }
+
+    /** The areas that one of its authorisations has now, or had last, or will have first; sorted. */
+    public List<String> under(CertifiedAuthorisation authorisation, long now) {
+        List<TerritoryPeriod> own = periods.stream()
+                .filter(period -> period.authorisation().id().equals(authorisation.id()))
+                .sorted(Comparator.comparingLong(TerritoryPeriod::from))
+                .toList();
+        return own.reversed().stream()
+                .filter(period -> period.from() <= now)
+                .findFirst()
+                .or(() -> own.stream().findFirst())
+                .map(period -> period.areas().stream().sorted().toList())
+                .orElse(authorisation.regions());
     }
 
     /** Whether all of a place lies in a territory that it has had since then, for whatever act. */

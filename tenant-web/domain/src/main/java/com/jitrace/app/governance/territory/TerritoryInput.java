@@ -35,8 +35,10 @@ public record TerritoryInput(Set<String> areas, List<FieldFault> faults) {
         if (choices.isEmpty()) {
             return FieldFault.of(field, "tiers.place-bad", name);
         }
-        return FieldFault.worded(
-                        field, "tiers.place-bad", texts -> texts.say("territory.unclear", name, names(choices, texts)))
+        String key = AreaListInput.areaAround(name).isPresent()
+                ? "territory.too-small"
+                : choices.size() == 1 ? "territory.partly-read" : "territory.unclear";
+        return FieldFault.worded(field, "tiers.place-bad", texts -> texts.say(key, name, names(choices, texts)))
                 .withValue(name);
     }
 

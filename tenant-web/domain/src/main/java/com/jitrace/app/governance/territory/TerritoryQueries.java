@@ -2,6 +2,7 @@ package com.jitrace.app.governance.territory;
 
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.LicenceAndAuthorisationQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -18,6 +19,14 @@ public class TerritoryQueries {
             rows -> BYTES_PER_AREA
                     * rows.stream().mapToInt(row -> row.areas().size()).sum(),
             "territory");
+
+    private static final QueryCache.Query<PartnerTerritory> WHOLE = new QueryCache.Query<>(
+            territory -> BYTES_PER_AREA
+                    * territory.periods().stream()
+                            .mapToInt(period -> period.areas().size())
+                            .sum(),
+            "territory",
+            LicenceAndAuthorisationQueries.AUTHORISATIONS_TABLE);
 
     private final QueryCache cache;
     private final Session session;
@@ -38,6 +47,11 @@ public class TerritoryQueries {
                         .setParameter("party", party)
                         .list(),
                 territoryRepository.of(party));
+    }
+
+    /** The same from the cache. */
+    public PartnerTerritory cached(String party) {
+        return cache.get(WHOLE, List.of(party), () -> of(party));
     }
 
     /** The same under these of its authorisations. */

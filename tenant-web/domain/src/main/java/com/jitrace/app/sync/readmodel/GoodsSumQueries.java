@@ -114,6 +114,17 @@ public class GoodsSumQueries {
         return Sql.of("SELECT DISTINCT addressee FROM rm_holding").texts(session);
     }
 
+    /** Whether the party has shipped goods to another one since then; milliseconds since 1970. */
+    public boolean hasShippedSince(String party, long since) {
+        return Sql.of(
+                                "SELECT EXISTS (SELECT 1 FROM rm_shipment WHERE custodian = ? AND addressee <> ? AND sent_at >= ?)",
+                                party,
+                                party,
+                                since)
+                        .number(session)
+                > 0;
+    }
+
     /** How long the way of these goods usually takes; 0 if that is not known. */
     public long usualTransitMillis(GoodsSumKey group) {
         return Sql.of("SELECT MAX(usual_millis) FROM rm_holding WHERE ?", ItemQueries.condition(group))

@@ -228,7 +228,8 @@ class SalesTerritoryFinderTest {
                         journey,
                         false,
                         GoodsMarkKind.NONE,
-                        new SalesTerritoryFinder.Holder(PartnerTerritory.of(authorisations, rows), confirmedAt, false));
+                        new SalesTerritoryFinder.Holder(
+                                PartnerTerritory.of(authorisations, rows), confirmedAt, false, false));
     }
 
     private static long day(int number) {

@@ -70,6 +70,8 @@ class CodeAccessTest {
                         && !naming(".allowsPartnerEvents(").contains(name))
                 .containsExactlyInAnyOrder(
                         "ItemProofFileWriter",
+                        "InspectedUnitReader",
+                        "CodeCheckHistoryViewService",
                         "OwnableItemFinder",
                         "PartPassportFinder",
                         "PassportSubjectFinder",

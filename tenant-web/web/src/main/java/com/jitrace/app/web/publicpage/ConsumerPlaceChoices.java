@@ -33,6 +33,16 @@ public final class ConsumerPlaceChoices {
                         .toList());
     }
 
+    /** The counties of a city; a city without any stands for itself. */
+    public static List<Regions.Choice> counties(String city, Language language) {
+        List<String> counties = AdministrativeDivisions.countiesIn(city);
+        return (counties.isEmpty() ? List.of(city) : counties)
+                .stream()
+                        .filter(AdministrativeDivisions::known)
+                        .map(county -> new Regions.Choice(county, Regions.shortName(county, language)))
+                        .toList();
+    }
+
     /** The capital or the largest first; empty for a province that is itself a city, like Beijing. */
     public static List<Regions.Choice> cities(String province, Language language) {
         return LISTS.get(

@@ -91,6 +91,8 @@ class ItemPageTest {
                 "place.fits",
                 "place.market",
                 "place.nothing-recorded",
+                "place.not-shipped",
+                "place.county-needed",
                 "place.elsewhere",
                 "place.sold-elsewhere",
                 "status.issued",

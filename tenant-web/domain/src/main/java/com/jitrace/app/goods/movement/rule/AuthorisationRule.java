@@ -5,8 +5,12 @@ import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.movement.StaleRefusalChecker;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.AuthorisationChooser;
+import com.jitrace.app.governance.territory.TerritoryQueries;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.entry.AuthorisableAct;
+import com.jitrace.launcher.placement.OrganisationPlacement.Stage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -16,9 +20,17 @@ import java.util.List;
 class AuthorisationRule implements MovementRule {
     private final StaleRefusalChecker staleRefusalChecker;
     private final AuthorisationChooser authorisationChooser;
+    private final UnitOfWork unitOfWork;
+    private final TerritoryQueries territoryQueries;
 
     @Inject
-    AuthorisationRule(StaleRefusalChecker staleRefusalChecker, AuthorisationChooser authorisationChooser) {
+    AuthorisationRule(
+            StaleRefusalChecker staleRefusalChecker,
+            AuthorisationChooser authorisationChooser,
+            UnitOfWork unitOfWork,
+            TerritoryQueries territoryQueries) {
+        this.unitOfWork = unitOfWork;
+        this.territoryQueries = territoryQueries;
         this.staleRefusalChecker = staleRefusalChecker;
         this.authorisationChooser = authorisationChooser;
     }
@@ -35,11 +47,30 @@ class AuthorisationRule implements MovementRule {
 
     @Override
     public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
-        return staleRefusalChecker.confirmed(
+        List<MovementRefusal> refusals = staleRefusalChecker.confirmed(
                 self,
                 () -> movement.shares().stream()
                         .flatMap(
                                 share -> authorisationChooser.refusal(movement.act(), movement.where(), share).stream())
                         .toList());
+        return refusals.stream().map(refusal -> withCities(refusal, movement)).toList();
+    }
+
+    /** An authorisation names provinces, but its partner knows its territory by the cities that the brand has given it. */
+    private MovementRefusal withCities(MovementRefusal refusal, Movement movement) {
+        Party partner = movement.shares().getFirst().party();
+        if (refusal.region().isEmpty()
+                || movement.shares().stream()
+                        .anyMatch(share -> !share.party().id().equals(partner.id()))) {
+            return refusal;
+        }
+        List<String> territory = unitOfWork
+                .readDatabaseOf(partner.tenant(), () -> territoryQueries.cached(partner.id()))
+                .lasting(unitOfWork.now());
+        return new MovementRefusal(
+                refusal.subject(),
+                refusal.code(),
+                refusal.blocked(),
+                refusal.region().map(region -> region.narrowedTo(territory)));
     }
 }

@@ -50,6 +50,7 @@ public class AlertsPage {
                         UNRELEASED_REGISTRATION -> "twin";
                 case DIVERSION,
                         SALES_ABROAD,
+                        SOLD_OUTSIDE_TERRITORY,
                         REFUSED_ATTEMPT,
                         FOREIGN_RETURN,
                         HELD_GOODS_SOLD,
@@ -58,6 +59,7 @@ public class AlertsPage {
                 case NOT_ARRIVED,
                         IMPLAUSIBLE_WAY,
                         LATE_SHIPMENT,
+                        UNSHIPPED_GOODS_CHECKED,
                         MISSING_GOODS_CHECKED,
                         LOST_GOODS_CHECKED,
                         LOST_GOODS_RECORDED -> "truck";

@@ -6,6 +6,7 @@ import com.jitrace.app.channel.casework.CaseDecisionService;
 import com.jitrace.app.channel.casework.CaseStepResult;
 import com.jitrace.app.channel.casework.CodeCheckHistoryViewService;
 import com.jitrace.app.consumer.scananalysis.CodeCopyMark;
+import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -58,6 +59,13 @@ public class CopiedCodeMarkBean {
 
     public boolean isOwn() {
         return found().isPresent();
+    }
+
+    /** The item's code if it is no secret any more, or "". */
+    public String seenCode() {
+        return found().flatMap(own -> codeCheckHistoryViewService.seenCode(pageAddress.text("code")))
+                .map(Code::value)
+                .orElse("");
     }
 
     public String mark() {

@@ -108,9 +108,7 @@ public class ChannelsPage {
 
     /** The width of a partner's bar. */
     public long percentOfFirst(PartnerDiversionRank rank) {
-        return 100
-                * rank.outside().items()
-                / sums().leaders().getFirst().outside().items();
+        return 100 * rank.trips() / sums().leaders().getFirst().trips();
     }
 
     public String trend() {

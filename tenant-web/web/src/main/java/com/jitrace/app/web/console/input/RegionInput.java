@@ -26,6 +26,7 @@ public class RegionInput extends SuggestingInput {
         return Stream.concat(
                         Regions.proposals(typed.strip(), language).stream().map(Regions.Choice::code),
                         AdministrativeDivisions.proposals(typed).stream())
+                .distinct()
                 .map(area -> AreaHierarchy.asTyped(area, language))
                 .toList();
     }

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.insight;
 
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.governance.territory.PartnerTerritory;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.GoodsSumKey;
@@ -60,6 +61,11 @@ public class PartyPlaceAndTimeWording {
         return Regions.name(code, consolePageContext.text().language());
     }
 
+    /** As the public page names it; the city can be "". */
+    public String place(String city, String region) {
+        return Regions.withCity(city, region, consolePageContext.text().language());
+    }
+
     /** "12 minutes ago", "2 days ago", then the date. */
     public String ago(long millis) {
         long passed = clock.millis() - millis;
@@ -96,8 +102,8 @@ public class PartyPlaceAndTimeWording {
                 .format(date);
     }
 
-    /** What an authorisation allows, as a sentence. */
-    public String allowed(CertifiedAuthorisation given, List<String> products) {
+    /** What an authorisation allows, as a sentence. The chain has only regions, so its partner's territory gives the cities. */
+    public String allowed(CertifiedAuthorisation given, List<String> products, PartnerTerritory territory) {
         return consolePageContext.say(
                 "partners.sentence",
                 given.acts().stream()
@@ -110,7 +116,9 @@ public class PartyPlaceAndTimeWording {
                         ? consolePageContext.say("partners.everywhere")
                         : consolePageContext.say(
                                 "partners.in",
-                                given.regions().stream().map(this::region).collect(Collectors.joining("; "))),
+                                territory.under(given, clock.millis()).stream()
+                                        .map(this::region)
+                                        .collect(Collectors.joining("; "))),
                 day(given.from()),
                 day(given.until()));
     }

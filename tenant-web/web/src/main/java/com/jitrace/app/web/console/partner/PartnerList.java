@@ -1,6 +1,8 @@
 package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.governance.AuthorisationService;
+import com.jitrace.app.governance.territory.PartnerTerritory;
+import com.jitrace.app.governance.territory.TerritoryService;
 import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.web.console.insight.PartyPlaceAndTimeWording;
@@ -17,6 +19,7 @@ import java.util.Map;
 @RequestScoped
 public class PartnerList {
     private final AuthorisationService authorisationService;
+    private final TerritoryService territoryService;
     private final ProductListQueries productListQueries;
     private final PartyPlaceAndTimeWording partyPlaceAndTimeWording;
     private final Map<String, List<Row>> byParty = new HashMap<>();
@@ -24,9 +27,11 @@ public class PartnerList {
     @Inject
     PartnerList(
             AuthorisationService authorisationService,
+            TerritoryService territoryService,
             ProductListQueries productListQueries,
             PartyPlaceAndTimeWording partyPlaceAndTimeWording) {
         this.authorisationService = authorisationService;
+        this.territoryService = territoryService;
         this.productListQueries = productListQueries;
         this.partyPlaceAndTimeWording = partyPlaceAndTimeWording;
     }
@@ -40,10 +45,18 @@ public class PartnerList {
 
     public List<Row> of(String party) {
         return byParty.computeIfAbsent(
-                party, first -> rows(party.isEmpty() ? authorisationService.all() : authorisationService.of(party)));
+                party,
+                first -> party.isEmpty()
+                        ? rows(authorisationService.all(), territoryService.all())
+                        : rows(
+                                authorisationService.of(party),
+                                Map.of(
+                                        party,
+                                        new PartnerTerritory(
+                                                territoryService.periods(party).orElse(List.of())))));
     }
 
-    private List<Row> rows(List<CertifiedAuthorisation> given) {
+    private List<Row> rows(List<CertifiedAuthorisation> given, Map<String, PartnerTerritory> territories) {
         Map<String, String> goods = productListQueries.names(given.stream()
                 .flatMap(auth -> auth.products().stream())
                 .distinct()
@@ -51,7 +64,7 @@ public class PartnerList {
         return given.stream()
                 .sorted(Comparator.comparingLong(CertifiedAuthorisation::from)
                         .thenComparing(CertifiedAuthorisation::id))
-                .map(auth -> row(auth, goods))
+                .map(auth -> row(auth, goods, territories.getOrDefault(auth.toParty(), PartnerTerritory.NONE)))
                 .sorted(Comparator.comparing(Row::to))
                 .toList();
     }
@@ -63,7 +76,7 @@ public class PartnerList {
                 .toList();
     }
 
-    private Row row(CertifiedAuthorisation auth, Map<String, String> goods) {
+    private Row row(CertifiedAuthorisation auth, Map<String, String> goods, PartnerTerritory territory) {
         return new Row(
                 auth.id(),
                 auth.toParty(),
@@ -72,7 +85,8 @@ public class PartnerList {
                         auth,
                         auth.products().stream()
                                 .map(id -> goods.getOrDefault(id, id))
-                                .toList()),
+                                .toList(),
+                        territory),
                 partyPlaceAndTimeWording.state(auth));
     }
 }

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.geo.AreaListInput;
+import com.jitrace.app.governance.territory.PartnerTerritory;
 import com.jitrace.app.governance.territory.TerritoryPeriod;
 import com.jitrace.app.governance.territory.TerritoryService;
 import com.jitrace.app.web.console.form.SaveResultMessages;
@@ -32,7 +33,7 @@ public class TerritoryBean {
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
     private final Clock clock;
-    private final Map<String, List<Row>> byParty = new HashMap<>();
+    private final Map<String, PartnerTerritory> byParty = new HashMap<>();
     private String places = "";
     private String from = "";
 
@@ -54,12 +55,12 @@ public class TerritoryBean {
 
     /** The latest first. */
     public List<Row> of(String party) {
+        return territory(party).periods().stream().map(this::row).distinct().toList();
+    }
+
+    public PartnerTerritory territory(String party) {
         return byParty.computeIfAbsent(
-                party,
-                first -> territories.periods(party).orElse(List.of()).stream()
-                        .map(this::row)
-                        .distinct()
-                        .toList());
+                party, first -> new PartnerTerritory(territories.periods(party).orElse(List.of())));
     }
 
     private Row row(TerritoryPeriod period) {

@@ -135,9 +135,11 @@ public class ItemViewPage {
     }
 
     public String place() {
-        return partyPlaceAndTimeWording.region(item().map(known -> ItemStateCounts.place(known.state()))
+        String region = item().map(known -> ItemStateCounts.place(known.state()))
                 .or(() -> unit().map(view -> view.unit().custody().place()))
-                .orElse(""));
+                .orElse("");
+        return partyPlaceAndTimeWording.place(
+                item().map(known -> known.cityIn(region)).orElse(""), region);
     }
 
     public String inUnit() {
@@ -254,7 +256,7 @@ public class ItemViewPage {
                             itemJourneyView.what(journey, i),
                             who(event.author()),
                             event.isToItself() ? "" : who(event.toParty()),
-                            event.region().isEmpty() ? "" : partyPlaceAndTimeWording.region(event.region()),
+                            partyPlaceAndTimeWording.place(item().orElseThrow().cityOf(event), event.region()),
                             event.happenedAt(),
                             jumps.getOrDefault(i, ""));
                 })

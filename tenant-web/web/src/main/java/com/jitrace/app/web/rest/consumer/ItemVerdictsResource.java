@@ -203,10 +203,13 @@ public class ItemVerdictsResource {
             | located in a city next to that territory | `place.neighbouring` | blue: on record, and usual |
             | anywhere in a region of which the territory has only some cities | `place.too-wide` | blue: on record; \
             asks for the city |
+            | in a city of which the territory has only some counties | `place.county-needed` | blue: on record; \
+            asks for the county |
             | outside that territory, but in the same country or one of the brand's markets | `place.other-region` | \
             blue: meant for another region |
             | anywhere else | `place.elsewhere` | blue: meant for another market |
-            | outside the brand's markets, while no shipment is recorded | `place.nothing-recorded` | not compared |
+            | far from an item in the stock of a brand that records shipments | `place.not-shipped` | blue: in doubt |
+            | outside the markets of a brand that records no shipments | `place.nothing-recorded` | not compared |
             | anywhere, with a built-in part, a tester or lost goods | `place.anywhere` | not compared |
             | outside the city or region where the item was sold | `place.sold-elsewhere` | not compared, because \
             sold items can be posted or given away |\

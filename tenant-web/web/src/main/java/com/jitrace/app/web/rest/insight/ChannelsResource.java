@@ -205,7 +205,10 @@ public class ChannelsResource {
 
     @GET
     @Path("partners")
-    @Operation(operationId = "getChannelPartners", summary = "Rank partners by diverted items")
+    @Operation(
+            operationId = "getChannelPartners",
+            summary = "Rank partners by diverted items",
+            description = "In the order, the items of one case count once.")
     public List<ChannelPartnerRow> partners(@BeanParam ChannelParameters asked) {
         return channelViewService.partners(asked.filter()).stream()
                 .map(rank -> new ChannelPartnerRow(

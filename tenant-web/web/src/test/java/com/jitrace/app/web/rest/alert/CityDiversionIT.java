@@ -5,19 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.channel.flow.ChannelExportService;
 import com.jitrace.app.channel.flow.ChannelMapFilter;
 import com.jitrace.app.channel.flow.ChannelTableKind;
-import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
-import com.jitrace.app.consumer.scananalysis.SourceNetwork;
-import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.insight.monthly.MonthlyPdf;
 import com.jitrace.app.insight.monthly.MonthlyReport;
 import com.jitrace.app.insight.monthly.MonthlyReportService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.key.DerivedKeys;
-import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.notification.UserNotificationReader;
-import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -29,10 +22,7 @@ import com.jitrace.app.web.testing.TestPartner;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,7 +37,7 @@ class CityDiversionIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestBrand BRAND = TestBrand.fresh("Distiller");
     private static final AtomicInteger NUMBERS = new AtomicInteger();
-    private static final Set<Integer> SOURCE_HASHES = new HashSet<>();
+    private static final Consumers CONSUMERS = new Consumers(BRAND);
     private static final Texts CHINESE = Texts.in(Language.CHINESE);
 
     private static final String SHANTOU = "CN-4405";
@@ -216,7 +206,8 @@ class CityDiversionIT {
         IntStream.range(0, 6).forEach(item -> check(bottles, item, CheckLocation.NONE, network()));
         locate(bottles, 6, 11, "CN-3304");
 
-        assertThat(only().getString("what")).endsWith("12件商品在浙江省嘉兴市被扫码。");
+        assertThat(fields(alerts(), "kind", "items"))
+                .containsExactlyInAnyOrder("DIVERSION 12", "SOLD_OUTSIDE_TERRITORY 6");
         assertThat(fields(channels("city-flows"), "fromDivision", "toDivision")).containsExactly("CN-3303 CN-3304");
     }
 
@@ -290,29 +281,16 @@ class CityDiversionIT {
         return bottles;
     }
 
-    /** Hashes of networks are short, and two networks that share one have one voice. */
     private static String network() {
-        OrganisationId brand = BRAND.organisation.id();
-        DerivedKeys keys = APPLICATION
-                .the(Databases.class)
-                .inTransaction(brand, () -> APPLICATION.the(Keyring.class).derived(brand));
-        return Stream.generate(() -> "2001:db8:" + Integer.toHexString(0xd000 + NUMBERS.incrementAndGet()) + "::1")
-                .filter(address -> SOURCE_HASHES.add(SourceNetwork.of(address).hash(keys)))
-                .findFirst()
-                .orElseThrow();
+        return CONSUMERS.network();
     }
 
     private static void locate(Batch batch, int first, int last, String city) {
-        IntStream.rangeClosed(first, last)
-                .forEach(item -> check(batch, item, CheckLocation.located(List.of(city)), network()));
+        CONSUMERS.check(batch, first, last, CheckLocation.located(List.of(city)));
     }
 
-    /** As on the page: first without a place, then with it. */
     private static void check(Batch batch, int item, CheckLocation location, String address) {
-        CheckVisitorData phone = new CheckVisitorData(address, "Mozilla/5.0 (phone)", true);
-        Stream.of(CheckLocation.NONE, location)
-                .forEach(place ->
-                        APPLICATION.the(VerdictService.class).check(Optional.empty(), batch.code(item), place, phone));
+        CONSUMERS.check(batch, item, address, location);
     }
 
     private List<JsonObject> alerts() {

@@ -74,6 +74,19 @@ class TerritoriesIT {
     }
 
     @Test
+    void spacesSeparateChinesePlacesAndATownshipIsToldItsCity() {
+        ADMIN.record("tiers", dealer("两广商行", "广东 广西"));
+        ADMIN.record("tiers", dealer("潮汕商行", "广东省汕头市 潮州市"));
+
+        assertThat(listed("两广商行", "territory")).containsExactly("CN-GD", "CN-GX");
+        assertThat(listed("潮汕商行", "territory")).containsExactly(SHANTOU, CHAOZHOU);
+        assertThat(ADMIN.post("tiers", dealer("错省商行", "广东省 长沙市")).faults()).containsExactly("tiers.place-bad");
+        assertThat(ADMIN.post("tiers", dealer("虎门商行", "东莞市虎门镇")).text())
+                .contains("smaller than a county", "Dongguan")
+                .doesNotContain("unclear");
+    }
+
+    @Test
     void anUnclearNameIsRefusedWithItsChoices() {
         Reply refused = ADMIN.post("tiers", dealer("不明商行", "朝阳区"));
 
