@@ -61,7 +61,11 @@
     }));
   });
 
+  document.addEventListener('keydown', event => { if (event.key === 'Escape') account.open = false; });
+
+  // a salesperson has no search
   const box = document.getElementById('any-code');
+  if (!box) return;
   const results = box.form.querySelector('.results');
   const propose = async () => {
     const typed = box.value.trim();
@@ -94,7 +98,6 @@
 
   // Not at a gate, where a scanned link must never lead away from the page.
   document.addEventListener('keydown', event => {
-    if (event.key === 'Escape') account.open = false;
     const typing = event.target.matches('textarea, select, input:not([type=checkbox], [type=radio], [type=submit])');
     if (event.key !== '/' || typing || event.ctrlKey || event.metaKey || document.querySelector('[data-gate], dialog[open]')) return;
     event.preventDefault();
