@@ -81,7 +81,7 @@ class CheckMeasureQueries {
 
     /** The number of the row for a day since 1970. */
     static Sql numberOfDay(BookSelection selection, Sql day) {
-        return Sql.of("CAST(INTERVAL(?, ?) AS CHAR)", day, selection.period().starts(selection.by()).stream().map(LocalDate::toEpochDay).toList());
+        return Sql.of("CAST(INTERVAL(?, ?) AS CHAR(4))", day, selection.period().starts(selection.by()).stream().map(LocalDate::toEpochDay).toList());
     }
 
     /** The database cannot join items with their ranges quickly, so they are matched here, one batch at a time. */

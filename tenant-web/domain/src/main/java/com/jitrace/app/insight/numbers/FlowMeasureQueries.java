@@ -81,7 +81,7 @@ class FlowMeasureQueries {
             case PARTY -> Sql.of(party);
             case PRODUCT -> Sql.of(StockMeasureQueries.PRODUCT_OR_BATCH);
             case DAY, MONTH ->
-                Sql.of("CAST(INTERVAL(quarter_hour, ?) AS CHAR)", period.starts(selection.by()).stream().map(period::quarterHour).toList());
+                Sql.of("CAST(INTERVAL(quarter_hour, ?) AS CHAR(4))", period.starts(selection.by()).stream().map(period::quarterHour).toList());
             case TOTAL, PLACE, COUNTRY -> Sql.of("''");
         };
         return Sql.of(

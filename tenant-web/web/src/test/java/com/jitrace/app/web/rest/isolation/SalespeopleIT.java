@@ -268,6 +268,7 @@ class SalespeopleIT {
 
         assertThat(all.dealers()).map(dealer -> dealer.entry().name() + " " + dealer.measures().shipped()).containsExactly("Own Trading 3");
         assertThat(all.days()).map(day -> day.measures().shipped()).containsExactly(3L);
+        assertThat(APPLICATION.as(anna, () -> ownDealerService.trade(365, ""))).isEqualTo(all);
         assertThat(APPLICATION.as(anna, () -> ownDealerService.trade(30, party("O-1")))).isEqualTo(all);
         assertThat(APPLICATION.as(anna, () -> ownDealerService.trade(30, party("Q-1")))).isEqualTo(new DealerTrade(List.of(), List.of()));
     }
