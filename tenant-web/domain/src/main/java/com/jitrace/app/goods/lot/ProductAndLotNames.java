@@ -1,18 +1,19 @@
 package com.jitrace.app.goods.lot;
-import java.util.TreeSet;
-import java.util.Set;
-import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.goods.catalogue.ProductRepository;
+
 import com.jitrace.app.goods.catalogue.Product;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import java.util.Optional;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
-import com.jitrace.app.text.ItemNumberRange;
-import jakarta.inject.Inject;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.organisation.notification.GoodsNames;
 import com.jitrace.app.organisation.tenancy.Databases;
-import java.util.stream.Collectors;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Names the product and the lots of a batch's items, or the product of a lot. */
 @ApplicationScoped
@@ -25,7 +26,11 @@ class ProductAndLotNames implements GoodsNames {
     private final LotRepository lotRepository;
 
     @Inject
-    ProductAndLotNames(Databases databases, ReadModelQueries readModelQueries, ProductRepository productRepository, LotRepository lotRepository) {
+    ProductAndLotNames(
+            Databases databases,
+            ReadModelQueries readModelQueries,
+            ProductRepository productRepository,
+            LotRepository lotRepository) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.productRepository = productRepository;
@@ -34,19 +39,25 @@ class ProductAndLotNames implements GoodsNames {
 
     @Override
     public String of(OrganisationId brand, String subject) {
-        return databases.readOnly(brand, () -> ofLot(subject).or(() -> ofBatch(subject)).orElse(""));
+        return databases.readOnly(
+                brand, () -> ofLot(subject).or(() -> ofBatch(subject)).orElse(""));
     }
 
     private Optional<String> ofLot(String number) {
-        return Optional.of(lotRepository.labelled(number)).filter(lots -> lots.size() == 1).flatMap(lots -> product(lots.getFirst().productId()));
+        return Optional.of(lotRepository.labelled(number))
+                .filter(lots -> lots.size() == 1)
+                .flatMap(lots -> product(lots.getFirst().productId()));
     }
 
     private Optional<String> ofBatch(String subject) {
         if (!subject.matches("[0-9A-Z]{5}([ /][0-9,–]+)?")) {
             return Optional.empty();
         }
-        return readModelQueries.batch(subject.substring(0, 5)).flatMap(batch -> product(batch.productId()))
-                .map(name -> name + ItemNumberRange.read(subject).map(this::lots).orElse(""));
+        return readModelQueries
+                .batch(subject.substring(0, 5))
+                .flatMap(batch -> product(batch.productId()))
+                .map(name ->
+                        name + ItemNumberRange.read(subject).map(this::lots).orElse(""));
     }
 
     private Optional<String> product(String id) {
@@ -54,12 +65,16 @@ class ProductAndLotNames implements GoodsNames {
     }
 
     private String lots(ItemNumberRange items) {
-        Set<String> ids = ItemStateRun.within(readModelQueries.runs(items.ref(), items.first(), items.last()), items.first(), items.last()).stream()
+        Set<String> ids = ItemStateRun.within(
+                        readModelQueries.runs(items.ref(), items.first(), items.last()), items.first(), items.last())
+                .stream()
                 .map(run -> run.state().lot())
                 .collect(Collectors.toSet());
         // naming the lots of only some items would mislead
         return ids.isEmpty() || ids.contains("") || ids.size() > LOTS_MAX
                 ? ""
-                : " (" + String.join(", ", new TreeSet<>(lotRepository.labels(ids).values())) + ")";
+                : " ("
+                        + String.join(
+                                ", ", new TreeSet<>(lotRepository.labels(ids).values())) + ")";
     }
 }

@@ -1,4 +1,5 @@
 package com.jitrace.app.organisation.notification;
+
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 
 /** Names goods as people know them, because a batch reference means nothing to most. */

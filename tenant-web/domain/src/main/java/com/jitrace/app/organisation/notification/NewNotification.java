@@ -1,9 +1,9 @@
 package com.jitrace.app.organisation.notification;
 
-import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import com.jitrace.app.text.Texts;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The content of a notification.
@@ -18,7 +18,9 @@ public record NewNotification(String kind, String argument, String link, boolean
     static final int ARGUMENT_CHARACTERS_MAX = 200;
 
     /** The kind and the argument of news about goods. The argument of an approval or a job begins with its own kind. */
-    private static final Pattern GOODS = Pattern.compile("(?:(?:approval|job)\\.\\w+ (?:recall|recall\\.lift|codes\\.(?:order|export|tags)|labels\\.print)" + "|print\\.[a-z-]+|pack\\.finding|dispute-opened) (.+)");
+    private static final Pattern GOODS = Pattern.compile(
+            "(?:(?:approval|job)\\.\\w+ (?:recall|recall\\.lift|codes\\.(?:order|export|tags)|labels\\.print)"
+                    + "|print\\.[a-z-]+|pack\\.finding|dispute-opened) (.+)");
 
     public NewNotification(String kind, String argument, String link) {
         this(kind, argument, link, false, "");
@@ -35,7 +37,9 @@ public record NewNotification(String kind, String argument, String link, boolean
     /** With the product and lots, if its argument names goods only by batch or lot. */
     NewNotification withGoods(UnaryOperator<String> naming) {
         Matcher subject = GOODS.matcher(kind + " " + argument);
-        return subject.matches() ? new NewNotification(kind, argument, link, critical, naming.apply(subject.group(1))) : this;
+        return subject.matches()
+                ? new NewNotification(kind, argument, link, critical, naming.apply(subject.group(1)))
+                : this;
     }
 
     public String sentence(Texts texts) {

@@ -36,7 +36,8 @@ public class NotificationCreator {
             Clock clock,
             OrganisationDirectory organisationDirectory,
             @Any Instance<NotificationListener> listeners,
-            NotificationRepository notificationRepository, GoodsNames goodsNames) {
+            NotificationRepository notificationRepository,
+            GoodsNames goodsNames) {
         this.goodsNames = goodsNames;
         this.listeners = listeners.stream().toList();
         this.databases = databases;

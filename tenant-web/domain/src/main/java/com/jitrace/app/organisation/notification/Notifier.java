@@ -24,7 +24,9 @@ public final class Notifier implements DomainEventListener {
 
         public Message criticalIf(boolean critical) {
             return new Message(
-                    to, new NewNotification(content.kind(), content.argument(), content.link(), critical, content.goods()), hourlyTopic);
+                    to,
+                    new NewNotification(content.kind(), content.argument(), content.link(), critical, content.goods()),
+                    hourlyTopic);
         }
 
         public Optional<Message> onlyIf(boolean wanted) {

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.label;
 
-import com.jitrace.app.organisation.notification.GoodsNames;
 import com.jitrace.app.goods.printing.PrintOrderViewService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.notification.GoodsNames;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
@@ -19,7 +19,8 @@ class PrintReportTodoSource implements TodoSource {
     private final GoodsNames goodsNames;
 
     @Inject
-    PrintReportTodoSource(PrintOrderViewService printOrderViewService, ConsolePageContext consolePageContext, GoodsNames goodsNames) {
+    PrintReportTodoSource(
+            PrintOrderViewService printOrderViewService, ConsolePageContext consolePageContext, GoodsNames goodsNames) {
         this.goodsNames = goodsNames;
         this.printOrderViewService = printOrderViewService;
         this.consolePageContext = consolePageContext;
@@ -30,7 +31,9 @@ class PrintReportTodoSource implements TodoSource {
         return who.has(Role.BRAND_ADMIN)
                 ? printOrderViewService.toAccept().stream()
                         .map(order -> new Todo(
-                                GoodsNames.before(goodsNames.of(who.organisation(), order.ref()), consolePageContext.say("print.to-accept", order.ref())),
+                                GoodsNames.before(
+                                        goodsNames.of(who.organisation(), order.ref()),
+                                        consolePageContext.say("print.to-accept", order.ref())),
                                 "/console/printing.xhtml?id=" + order.id()))
                         .toList()
                 : List.of();

@@ -1,14 +1,14 @@
 package com.jitrace.app.web.console.layout;
 
-import java.util.Set;
-import com.jitrace.app.organisation.notification.GoodsNames;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
+import com.jitrace.app.organisation.notification.GoodsNames;
 import com.jitrace.app.supply.recall.RecalledProductNames;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Puts requests for approval into words. Their subjects name goods as programs do. */
@@ -25,7 +25,11 @@ public class ApprovalWording {
     private final CurrentUser user;
 
     @Inject
-    ApprovalWording(RecalledProductNames recalledProductNames, ConsolePageContext consolePageContext, GoodsNames goodsNames, CurrentUser user) {
+    ApprovalWording(
+            RecalledProductNames recalledProductNames,
+            ConsolePageContext consolePageContext,
+            GoodsNames goodsNames,
+            CurrentUser user) {
         this.goodsNames = goodsNames;
         this.user = user;
         this.recalledProductNames = recalledProductNames;
@@ -38,7 +42,9 @@ public class ApprovalWording {
         words[0] = request.kind().equals("receiving.override")
                 ? consolePageContext.items(request.subject())
                 : withProducts(request.subject(), recalledProductNames.read(request));
-        String goods = OF_A_BATCH.contains(request.kind()) ? goodsNames.of(user.required().organisation(), request.subject()) : "";
+        String goods = OF_A_BATCH.contains(request.kind())
+                ? goodsNames.of(user.required().organisation(), request.subject())
+                : "";
         return GoodsNames.before(goods, consolePageContext.say(request.textKey(), words));
     }
 

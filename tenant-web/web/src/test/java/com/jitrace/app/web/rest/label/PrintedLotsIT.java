@@ -1,18 +1,18 @@
 package com.jitrace.app.web.rest.label;
 
-import com.jitrace.app.organisation.notification.UserNotificationReader;
-import com.jitrace.app.text.Texts;
-import com.jitrace.app.text.Language;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.insight.stock.PrintedLotNumberLookup;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.notification.UserNotificationReader;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.Reply;
