@@ -1,6 +1,7 @@
 package com.jitrace.app.insight.salesperson;
-import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
+
 import com.jitrace.app.insight.numbers.Measures;
+import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import java.util.List;
 
 /**

@@ -1,12 +1,11 @@
 package com.jitrace.app.web.console.partner;
 
-import com.jitrace.app.web.console.layout.PageAddress;
-import com.jitrace.app.web.console.insight.FilterOption;
-import com.jitrace.app.insight.salesperson.DealerTrade;
 import com.jitrace.app.insight.salesperson.DealerAlert;
+import com.jitrace.app.insight.salesperson.DealerTrade;
 import com.jitrace.app.insight.salesperson.OwnDealerService;
-import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
+import com.jitrace.app.web.console.insight.FilterOption;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -41,15 +40,22 @@ public class OwnDealersPage {
     }
 
     public int days() {
-        return OTHER_DAYS.stream().filter(days -> pageAddress.text("days").equals(days.toString())).findFirst().orElse(USUAL_DAYS);
+        return OTHER_DAYS.stream()
+                .filter(days -> pageAddress.text("days").equals(days.toString()))
+                .findFirst()
+                .orElse(USUAL_DAYS);
     }
 
     public List<FilterOption> periods() {
-        return OTHER_DAYS.stream().map(days -> new FilterOption(days.toString(), consolePageContext.say("time.days", days))).toList();
+        return OTHER_DAYS.stream()
+                .map(days -> new FilterOption(days.toString(), consolePageContext.say("time.days", days)))
+                .toList();
     }
 
     public List<FilterOption> choices() {
-        return ownDealerService.dealers().stream().map(dealer -> new FilterOption(dealer.party(), dealer.name())).toList();
+        return ownDealerService.dealers().stream()
+                .map(dealer -> new FilterOption(dealer.party(), dealer.name()))
+                .toList();
     }
 
     public List<DealerAlert> alerts() {

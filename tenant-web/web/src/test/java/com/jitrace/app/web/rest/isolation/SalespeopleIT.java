@@ -1,9 +1,9 @@
 package com.jitrace.app.web.rest.isolation;
 
-import com.jitrace.app.insight.salesperson.DealerTrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.AlertQueries;
+import com.jitrace.app.insight.salesperson.DealerTrade;
 import com.jitrace.app.insight.salesperson.OwnDealerService;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.FederatedAccountService;
@@ -266,11 +266,15 @@ class SalespeopleIT {
 
         DealerTrade all = APPLICATION.as(anna, () -> ownDealerService.trade(30, ""));
 
-        assertThat(all.dealers()).map(dealer -> dealer.entry().name() + " " + dealer.measures().shipped()).containsExactly("Own Trading 3");
+        assertThat(all.dealers())
+                .map(dealer -> dealer.entry().name() + " " + dealer.measures().shipped())
+                .containsExactly("Own Trading 3");
         assertThat(all.days()).map(day -> day.measures().shipped()).containsExactly(3L);
         assertThat(APPLICATION.as(anna, () -> ownDealerService.trade(365, ""))).isEqualTo(all);
-        assertThat(APPLICATION.as(anna, () -> ownDealerService.trade(30, party("O-1")))).isEqualTo(all);
-        assertThat(APPLICATION.as(anna, () -> ownDealerService.trade(30, party("Q-1")))).isEqualTo(new DealerTrade(List.of(), List.of()));
+        assertThat(APPLICATION.as(anna, () -> ownDealerService.trade(30, party("O-1"))))
+                .isEqualTo(all);
+        assertThat(APPLICATION.as(anna, () -> ownDealerService.trade(30, party("Q-1"))))
+                .isEqualTo(new DealerTrade(List.of(), List.of()));
     }
 
     @Test
