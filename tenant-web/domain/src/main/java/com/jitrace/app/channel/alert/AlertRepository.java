@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -100,12 +101,26 @@ public class AlertRepository {
     }
 
     /** A query for the partners that an alert of this kind names, if it is open or was changed since this time and not dismissed. */
-    public static Sql accusedPartners(AlertKind kind, long since) {
+    public static Sql accusedPartners(List<AlertKind> kinds, long since) {
         return Sql.of(
-                "SELECT DISTINCT partner FROM alert WHERE kind = ? AND partner <> '' AND (closed_as = 0 OR changed_at >= ? AND decision NOT IN (?))",
-                kind.name(),
+                "SELECT DISTINCT partner FROM alert WHERE kind IN (?) AND partner <> '' AND (closed_as = 0 OR changed_at >= ? AND decision NOT IN (?))",
+                kinds.stream().map(AlertKind::name).toList(),
                 since,
                 List.of(Alert.ENDED, "EXPLAINED"));
+    }
+
+    /** The open alerts that name one of these partners, strongest first. An alert that withholds its partner is not among them. */
+    public List<Alert> openOfPartners(Collection<String> parties) {
+        return open(Sql.of("a.partner IN (?) ORDER BY ?", parties, Sql.of(AlertFilter.Order.STRONGEST.columns)));
+    }
+
+    public void setSalesperson(long id, String account) {
+        Sql.of("UPDATE alert SET salesperson_id = ? WHERE id = ?", account, id).execute(session);
+    }
+
+    public boolean isOpenVisitOf(long id, String salesperson) {
+        return !open(Sql.of("a.id = ? AND a.salesperson_id = ?", id, salesperson))
+                .isEmpty();
     }
 
     /** @param account or "" for nobody */

@@ -5,7 +5,6 @@ import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRecorder;
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.alert.AlertStrength;
-import com.jitrace.app.channel.casefacts.CaseItemGroup;
 import com.jitrace.app.channel.casefacts.SellerVisitItemQueries;
 import com.jitrace.app.channel.casework.AlertCaseActionKind;
 import com.jitrace.app.channel.casework.CaseTimelineEntry;
@@ -21,6 +20,8 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.HiddenCodeUrl;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.partner.DealerAssignments;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
 
 /** Looks up codes for a person of the brand without counting a check, and keeps a visit as a case. */
 @ApplicationScoped
-@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SALESPERSON})
 public class SellerInspectionService {
     private static final int QUOTED_CODES_MAX = 10;
     private static final int QUOTED_CHARACTERS_MAX = 120;
@@ -51,27 +52,36 @@ public class SellerInspectionService {
     private final UnitOfWork unitOfWork;
     private final VerdictService verdictService;
     private final CodeLookup codeLookup;
+    private final InspectedUnitReader inspectedUnitReader;
+    private final OnlineSellerMatcher onlineSellerMatcher;
     private final AlertRecorder alertRecorder;
     private final AlertRepository alertRepository;
     private final SellerVisitItemQueries sellerVisitItemQueries;
     private final CaseTimelineRepository caseTimelineRepository;
+    private final DealerAssignments dealerAssignments;
 
     @Inject
     SellerInspectionService(
             UnitOfWork unitOfWork,
             VerdictService verdictService,
             CodeLookup codeLookup,
+            InspectedUnitReader inspectedUnitReader,
+            OnlineSellerMatcher onlineSellerMatcher,
             AlertRecorder alertRecorder,
             AlertRepository alertRepository,
             SellerVisitItemQueries sellerVisitItemQueries,
-            CaseTimelineRepository caseTimelineRepository) {
+            CaseTimelineRepository caseTimelineRepository,
+            DealerAssignments dealerAssignments) {
         this.unitOfWork = unitOfWork;
         this.verdictService = verdictService;
         this.codeLookup = codeLookup;
+        this.inspectedUnitReader = inspectedUnitReader;
+        this.onlineSellerMatcher = onlineSellerMatcher;
         this.alertRecorder = alertRecorder;
         this.alertRepository = alertRepository;
         this.sellerVisitItemQueries = sellerVisitItemQueries;
         this.caseTimelineRepository = caseTimelineRepository;
+        this.dealerAssignments = dealerAssignments;
     }
 
     /**
@@ -79,18 +89,35 @@ public class SellerInspectionService {
      * @param city or ""
      */
     public InspectedItem lookUp(String scanned, String place, String city) {
-        return codeLookup
+        List<InspectedItem> all = itemsOf(scanned, SellerInspection.area(place, city));
+        InspectedItem gravest =
+                all.stream().filter(InspectedItem::isSuspect).findFirst().orElse(all.getFirst());
+        InspectedItem found = gravest.withLine(
+                gravest.item().map(item -> unitOfWork.inTransaction(() -> sellerVisitItemQueries.line(item))));
+        SignedInUser who = unitOfWork.user();
+        return who.has(Role.SALESPERSON) ? found.forSalesperson(dealerAssignments.dealersOf(who)) : found;
+    }
+
+    /** One for a code or any other text, and one for each item of a case. */
+    private List<InspectedItem> itemsOf(String scanned, String area) {
+        List<Code> codes = codeLookup
                 .read(unitOfWork.user().organisation(), scanned)
                 .filter(code -> isIssued(code, HiddenCodeUrl.read(scanned)))
-                .map(code -> known(scanned, verdictService.look(code.value()), SellerInspection.area(place, city)))
-                .orElseGet(() -> new InspectedItem(
-                        HiddenCodeUrl.withoutHiddenCode(scanned),
-                        CodeLookup.isHiddenCodeAlone(scanned)
-                                ? InspectedItem.Sign.HIDDEN_CODE
-                                : InspectedItem.Sign.NOT_ISSUED,
-                        "",
-                        Optional.empty(),
-                        Optional.empty()));
+                .map(List::of)
+                .orElseGet(() -> inspectedUnitReader.codesIn(scanned));
+        if (codes.isEmpty()) {
+            return List.of(new InspectedItem(
+                    HiddenCodeUrl.withoutHiddenCode(scanned),
+                    CodeLookup.isHiddenCodeAlone(scanned)
+                            ? InspectedItem.Sign.HIDDEN_CODE
+                            : InspectedItem.Sign.NOT_ISSUED,
+                    "",
+                    Optional.empty(),
+                    Optional.empty()));
+        }
+        return codes.stream()
+                .map(code -> known(scanned, verdictService.look(code.value()), area))
+                .toList();
     }
 
     /** A cap that was made from a photo of the outer label has the right code and a wrong hidden one. */
@@ -112,10 +139,10 @@ public class SellerInspectionService {
                 InspectedItem.sign(answer.verdict(), item, place),
                 answer.verdict().product().map(ProductData::name).orElse(""),
                 Optional.of(item),
-                Optional.of(unitOfWork.inTransaction(() -> sellerVisitItemQueries.line(item))));
+                Optional.empty());
     }
 
-    /** Opens a case, and gives it to the signed-in person. */
+    /** Opens a case, and gives it to the signed-in person. A salesperson cannot read cases, so theirs waits for a colleague. */
     public Outcome record(SellerInspection visit) {
         Optional<String> fault = visit.fault();
         if (fault.isPresent()) {
@@ -124,13 +151,22 @@ public class SellerInspectionService {
         // a link and its typed code are one item
         Map<Object, InspectedItem> shelf = new LinkedHashMap<>();
         for (String code : visit.codes()) {
-            InspectedItem one = lookUp(code, visit.place(), visit.city());
-            shelf.putIfAbsent(one.line().<Object>map(CaseItemGroup::items).orElse(code), one);
+            for (InspectedItem one : itemsOf(code, visit.area())) {
+                shelf.putIfAbsent(
+                        one.item()
+                                .<Object>map(item -> List.of(item.ref(), item.index()))
+                                .orElse(code),
+                        one);
+            }
         }
         AlertFinding finding = finding(visit, List.copyOf(shelf.values()));
         return new Opened(unitOfWork.inTransaction(() -> {
             long id = alertRecorder.raise(finding).orElseThrow().id();
-            alertRepository.assign(id, unitOfWork.user().accountId(), unitOfWork.now());
+            if (unitOfWork.user().has(Role.SALESPERSON)) {
+                alertRepository.setSalesperson(id, unitOfWork.user().accountId());
+            } else {
+                alertRepository.assign(id, unitOfWork.user().accountId(), unitOfWork.now());
+            }
             sellerVisitItemQueries.add(id, items(shelf.values().stream()));
             items(shelf.values().stream().filter(one -> visit.bought() || one.isSuspect()))
                     .forEach(item -> alertRepository.addCode(id, item.ref(), item.index()));
@@ -173,15 +209,19 @@ public class SellerInspectionService {
                         ? new AlertFinding.Goods(products.getFirst(), "", "", -1)
                         : AlertFinding.Goods.MIXED,
                 new AlertFinding.Extent(shelf.size(), 1, visit.place().isEmpty() ? List.of() : List.of(visit.area())),
-                reasons(visit, shelf));
+                reasons(visit, shelf, products));
     }
 
-    private List<AlertFinding.Reason> reasons(SellerInspection visit, List<InspectedItem> shelf) {
+    private List<AlertFinding.Reason> reasons(
+            SellerInspection visit, List<InspectedItem> shelf, List<String> products) {
         // a known city is named as the alert's place, in the reader's language
         String city = AdministrativeDivisions.known(visit.area()) ? "" : visit.city();
         List<AlertFinding.Reason> reasons = new ArrayList<>(List.of(
                 new AlertFinding.Reason("seller", visit.seller() + (city.isEmpty() ? "" : ", " + city)),
                 new AlertFinding.Reason("visited-by", unitOfWork.user().displayName())));
+        unitOfWork
+                .readOnly(() -> onlineSellerMatcher.reason(visit, products, unitOfWork.now()))
+                .ifPresent(reason -> reasons.add(1, reason));
         shelf.stream()
                 .collect(Collectors.groupingBy(InspectedItem::sign, TreeMap::new, Collectors.counting()))
                 .forEach((sign, count) -> reasons.add(new AlertFinding.Reason(

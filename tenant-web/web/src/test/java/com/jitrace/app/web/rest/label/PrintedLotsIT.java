@@ -6,10 +6,13 @@ import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.insight.stock.PrintedLotNumberLookup;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.notification.UserNotificationReader;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.Reply;
@@ -175,6 +178,21 @@ class PrintedLotsIT {
 
         assertThat(recalled()).containsExactly(0, 1);
         assertThat(coffee.state(0)).isEqualTo("OPEN");
+    }
+
+    @Test
+    void theNewsOfAnApprovedRecallNameItsProductAndLot() {
+        BRAND.user.record("releases", tea.all().and("lot", lot("A")));
+        String product = BRAND.admin.read("products/" + tea.product()).getString("name");
+
+        BRAND.approved("recalls", recall(tea.items(2, 4)));
+        BRAND.approved("recalls", recall(Body.of("lot", lot("A"))));
+
+        assertThat(BRAND.organisation.as(Role.BRAND_ADMIN, APPLICATION.the(UserNotificationReader.class)::unseen))
+                .map(news -> news.sentence(Texts.in(Language.ENGLISH)))
+                .contains(
+                        product + " (" + lot("A") + ") · Approved: Recall " + tea.ref() + " 3–5",
+                        product + " · Approved: Recall " + lot("A"));
     }
 
     @Test
