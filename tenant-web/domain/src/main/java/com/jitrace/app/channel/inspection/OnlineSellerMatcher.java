@@ -3,7 +3,6 @@ package com.jitrace.app.channel.inspection;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.SiteRepository;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.text.SpellingNormaliser;
@@ -58,13 +57,12 @@ class OnlineSellerMatcher {
     Optional<AlertFinding.Reason> reason(SellerInspection visit, List<String> products, long now) {
         Optional<Address> listing = Address.read(visit.seller());
         String name = SpellingNormaliser.fold(visit.seller());
-        List<Site> shops =
-                siteRepository.where(Sql.of("kind = ?", Site.Kind.ONLINE_SHOP.name()), Integer.MAX_VALUE).stream()
-                        .filter(shop -> SpellingNormaliser.fold(shop.name()).equals(name)
-                                || Address.read(shop.link())
-                                        .flatMap(address -> listing.filter(address::includes))
-                                        .isPresent())
-                        .toList();
+        List<Site> shops = siteRepository.onlineShops().stream()
+                .filter(shop -> SpellingNormaliser.fold(shop.name()).equals(name)
+                        || Address.read(shop.link())
+                                .flatMap(address -> listing.filter(address::includes))
+                                .isPresent())
+                .toList();
         boolean online = listing.isPresent() || (visit.bought() && visit.place().isEmpty());
         return shops.stream()
                 .filter(shop -> isAuthorised(shop, products, now))

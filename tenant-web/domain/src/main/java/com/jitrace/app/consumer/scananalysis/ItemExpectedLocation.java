@@ -54,7 +54,7 @@ public record ItemExpectedLocation(
      * How the item leaves the brand.
      *
      * @param caseId the unit that held it when it was shipped to its holder, or that holds it at the brand; or ""
-     * @param awaited whether it is in the stock of a brand that records its shipments
+     * @param awaited whether it has never left the stock of a brand that records its shipments
      */
     public record Shipping(String caseId, boolean awaited) {}
 

@@ -76,12 +76,16 @@ public record SalesTerritoryFinder(
         String place = last.flatMap(step -> AdministrativeDivisions.of(region, step.city()))
                 .orElse(region);
         if (!isPartner(holder)) {
+            // goods that were taken back from an ended partner may have been sold long ago
+            boolean neverShipped = journey.stream()
+                    .map(Verdict.Step::event)
+                    .noneMatch(event -> event.act().equals("ship") && isPartner(event.toParty()));
             return new ItemExpectedLocation(
                     holder,
                     false,
                     new ItemExpectedLocation.LastRecord(region, place, true),
                     new ItemExpectedLocation.Destination(markets(List.of()), cityOf(place), known.hidden()),
-                    new ItemExpectedLocation.Shipping(state.unit(), known.awaitsShipment()),
+                    new ItemExpectedLocation.Shipping(state.unit(), known.awaitsShipment() && neverShipped),
                     missing,
                     false,
                     mark);

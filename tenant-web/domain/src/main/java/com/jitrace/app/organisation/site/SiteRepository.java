@@ -119,6 +119,11 @@ public class SiteRepository {
         Sql.of("DELETE FROM site WHERE party = ? AND copied = 1", party).execute(session);
     }
 
+    /** Those of the organisation and of its partners, also closed ones. */
+    public List<Site> onlineShops() {
+        return where("kind = ?", Site.Kind.ONLINE_SHOP.name());
+    }
+
     /** The number of open sites of each partner. */
     public Map<String, Long> countsByPartner(Sql condition) {
         return Sql.of("SELECT party, COUNT(*) FROM site WHERE closed = 0 AND ? GROUP BY party", condition)
