@@ -50,14 +50,16 @@ class CasesIT {
     @Test
     void aDiversionIsWorkedOnWithItsCaseNumbersAndThePartnersAnswer() throws IOException {
         Batch bottles = BRAND.released(product, 12);
-        String unit = BRAND.admin.record("packings", bottles.all()).getString("unit");
-        WEST.expects(Body.of("unit", unit));
-        WEST.distributor.record("receipts", Body.of("unit", unit).in(SICHUAN));
+        BRAND.admin.record("packings", bottles.items(0, 3));
+        WEST.expects(bottles.all());
+        WEST.distributor.record("receipts", bottles.all().in(SICHUAN));
         IntStream.range(0, 8).forEach(i -> check(bottles, i, GUANGDONG));
         String path = alert("DIVERSION");
 
-        JsonObject items = only(BRAND.user.list(path + "/items"));
-        assertThat(List.of(items.getInt("first"), items.getInt("last"))).containsExactly(0, 7);
+        assertThat(ranges("DIVERSION")).containsExactlyInAnyOrder("0-3", "4-7");
+        JsonObject items = only(BRAND.user.list(path + "/items").stream()
+                .filter(range -> range.getInt("first") == 0)
+                .toList());
         assertThat(items.getString("caseNumber")).isNotEmpty();
         assertThat(items.getString("sender")).isEqualTo(BRAND.organisation.name());
         assertThat(only(BRAND.user.list(path + "/checks")).getInt("checks")).isEqualTo(8);
