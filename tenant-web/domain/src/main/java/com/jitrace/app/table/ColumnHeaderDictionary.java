@@ -157,6 +157,28 @@ public enum ColumnHeaderDictionary implements Predicate<String> {
             "karton(code|sscc)?",
             "caisse|colis",
             "caja"),
+    CAP(
+            CellValueKind.CODE,
+            "cap(outer)?(code|id)?",
+            "(瓶)?盖外?码",
+            "(kappe|verschluss)(n?code)?",
+            "(code)?(bouchon|capsule)",
+            "(codigo)?tapon"),
+    /** Of one item. Alone, "box" is a {@link #CASE}. */
+    BOX(
+            CellValueKind.CODE,
+            "(gift|unit|item)box(code|id)?",
+            "(礼|彩)?盒外?码",
+            "faltschachtel(code)?",
+            "(code)?(etui|coffret)",
+            "(codigo)?estuche"),
+    HIDDEN_CODE(
+            CellValueKind.CODE,
+            "(hidden|(cap)?inner)(code)?",
+            "(瓶?盖)?内码|暗码|隐藏码",
+            "innencode|versteckte?r?code",
+            "code(cache|interieur)",
+            "codigo(oculto|interior)"),
     PALLET(
             CellValueKind.CODE,
             "pallet(code|sscc|id)?",

@@ -46,11 +46,9 @@ public class HiddenCodeService {
     /** The buyer has pressed the button. An item that others opened has a warning, and so no voucher. */
     public Outcome use(OwnableItem found, String hiddenCode, CheckLocation location, CheckVisitorData visit) {
         OwnableItem item = found.seenIn(visit.browserSecret());
-        if (!CodeLookup.looksLikeHiddenCode(hiddenCode)) {
-            return Refused.MISTYPED;
-        } else if (!isRight(item, hiddenCode)) {
+        if (!isRight(item, hiddenCode)) {
             hiddenCodeUseCounter.count(item, hiddenCode, "", visit);
-            return Refused.WRONG_CODE;
+            return CodeLookup.looksLikeHiddenCode(hiddenCode) ? Refused.WRONG_CODE : Refused.MISTYPED;
         }
         if (item.verdict().standing().seal().watched()) {
             firstOwnerClaimService.noteIfUnreleased(item, hiddenCode);

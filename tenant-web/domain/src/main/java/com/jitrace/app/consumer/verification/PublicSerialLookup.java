@@ -6,17 +6,21 @@ import com.jitrace.app.consumer.resolver.DigitalLinkResolver;
 import com.jitrace.app.goods.adoption.AdoptedBatchQueries;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.serial.LabelLink;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.SerialAdoption;
+import com.jitrace.app.goods.serial.store.LinkedCodeRepository;
 import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
+import com.jitrace.app.sync.readmodel.ItemState;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Looks up adopted serials for anybody: a random one leads to its code, and a guessable one only to its product. */
 @ApplicationScoped
@@ -36,6 +40,7 @@ public class PublicSerialLookup {
     private final GuessableSerialVerdictService guessableSerialVerdictService;
     private final QueryCache cache;
     private final AdoptedBatchQueries adoptedBatchQueries;
+    private final LinkedCodeRepository linkedCodeRepository;
 
     @Inject
     PublicSerialLookup(
@@ -44,7 +49,9 @@ public class PublicSerialLookup {
             CodeLookup codeLookup,
             GuessableSerialVerdictService guessableSerialVerdictService,
             QueryCache cache,
-            AdoptedBatchQueries adoptedBatchQueries) {
+            AdoptedBatchQueries adoptedBatchQueries,
+            LinkedCodeRepository linkedCodeRepository) {
+        this.linkedCodeRepository = linkedCodeRepository;
         this.databases = databases;
         this.digitalLinkResolver = digitalLinkResolver;
         this.codeLookup = codeLookup;
@@ -65,6 +72,27 @@ public class PublicSerialLookup {
         return PrintedSerial.of(gtin, serial)
                 .filter(PrintedSerial::hasGtin)
                 .flatMap(printed -> brandOf(gtin).flatMap(brand -> codeLookup.readRandom(brand, printed)));
+    }
+
+    /** The code of the item that carries the label of this verdict's item, which is then never released. */
+    Optional<Code> carrier(Verdict verdict) {
+        return verdict.item()
+                .filter(item -> verdict.standing().status().equals(ItemState.ISSUED))
+                .flatMap(codeLookup::carrier);
+    }
+
+    /** Whether any of the brand's labels without a GTIN can be guessed; empty if it has no such serials and no linked labels. */
+    public Optional<Boolean> hasGuessableLabels(OrganisationId brand) {
+        Stream<Boolean> ofLinks = databases
+                .readOnly(
+                        brand,
+                        () -> Stream.of(LabelLink.RANDOM, LabelLink.GUESSABLE, LabelLink.HIDDEN)
+                                .filter(link -> linkedCodeRepository.count(link) > 0)
+                                .toList())
+                .stream()
+                .map(LabelLink.GUESSABLE::equals);
+        return Stream.concat(weakestOf(brand, "").map(SerialAdoption::guessable).stream(), ofLinks)
+                .reduce(Boolean::logicalOr);
     }
 
     /** See {@link AdoptedBatchQueries#weakestOf}. */

@@ -122,6 +122,10 @@ public class VerdictService {
             return code.flatMap(issued -> verdicts.read(issued, asked))
                     .or(() -> gtin.flatMap(digits -> publicSerialLookup.code(digits, typed))
                             .flatMap(adopted -> verdicts.read(adopted, asked)))
+                    .map(found -> publicSerialLookup
+                            .carrier(found.verdict())
+                            .flatMap(carrier -> verdicts.read(carrier, asked))
+                            .orElse(found))
                     .map(verdictPackCaller::withReasons)
                     .or(() -> gtin.flatMap(digits -> publicSerialLookup.withoutItem(
                                     digits,

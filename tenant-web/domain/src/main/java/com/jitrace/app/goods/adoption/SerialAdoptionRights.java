@@ -102,4 +102,14 @@ class SerialAdoptionRights {
             }
         }
     }
+
+    /** An inner code registers its item, so nobody may be able to guess one. Call it with the brand's database open. */
+    void requireUnguessable(Right right, SerialGuessability innerCodes) {
+        if (!right.mayStateRandom()) {
+            throw new AdoptionRefusedException(0, "serials.random-by-administrator");
+        } else if (!innerCodes.looksRandom(
+                serialAdoptionRepository.countUnguessable(right.product().gtin()))) {
+            throw new AdoptionRefusedException(0, "serials.inner-guessable");
+        }
+    }
 }

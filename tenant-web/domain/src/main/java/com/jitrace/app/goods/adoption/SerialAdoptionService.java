@@ -83,11 +83,8 @@ public class SerialAdoptionService {
             List<Long> issues = serialAdoptionWriter.alone(
                     brand,
                     () -> drafts.entrySet().stream()
-                            .map(one -> serialAdoptionWriter.write(
-                                    secret,
-                                    one.getKey(),
-                                    one.getValue().right,
-                                    one.getValue().requireAllowed().rows))
+                            .map(one ->
+                                    write(secret, one.getKey(), one.getValue().requireAllowed()))
                             .toList());
             return new SaveResult.Stored(
                     drafts.keySet().stream().map(SerialAdoption::ref).toList(),
@@ -97,5 +94,13 @@ public class SerialAdoptionService {
         } catch (AdoptionRefusedException e) {
             return e.outcome();
         }
+    }
+
+    private long write(SerialCipher secret, SerialAdoption adoption, SerialList list) {
+        long issue = serialAdoptionWriter.write(secret, adoption, list.right, list.rows);
+        if (!list.innerCodes.isEmpty()) {
+            serialAdoptionWriter.writeInnerCodes(secret, adoption, list);
+        }
+        return issue;
     }
 }

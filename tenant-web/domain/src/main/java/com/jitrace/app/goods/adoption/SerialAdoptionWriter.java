@@ -5,7 +5,9 @@ import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.code.CodeIssueJob;
 import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.goods.code.CommitmentTree;
+import com.jitrace.app.goods.code.HiddenCodeRangeRepository;
 import com.jitrace.app.goods.code.QuotaReservation;
+import com.jitrace.app.goods.serial.LabelLink;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.SerialRow;
@@ -45,6 +47,7 @@ class SerialAdoptionWriter {
     private final Outbox outbox;
     private final SerialAdoptionRepository serialAdoptionRepository;
     private final SerialIndexRepository serialIndexRepository;
+    private final HiddenCodeRangeRepository hiddenCodeRangeRepository;
     private final CodeBatchRepository codeBatchRepository;
     private final LicenceAndAuthorisationQueries licenceAndAuthorisationQueries;
 
@@ -58,11 +61,13 @@ class SerialAdoptionWriter {
             Outbox outbox,
             SerialAdoptionRepository serialAdoptionRepository,
             SerialIndexRepository serialIndexRepository,
+            HiddenCodeRangeRepository hiddenCodeRangeRepository,
             CodeBatchRepository codeBatchRepository,
             LicenceAndAuthorisationQueries licenceAndAuthorisationQueries) {
         this.unitOfWork = unitOfWork;
         this.batchRefGenerator = batchRefGenerator;
         this.serialTextReader = serialTextReader;
+        this.hiddenCodeRangeRepository = hiddenCodeRangeRepository;
         this.quota = quota;
         this.codeIssueJob = codeIssueJob;
         this.outbox = outbox;
@@ -127,6 +132,19 @@ class SerialAdoptionWriter {
                                     .row())))
                     .orElseGet(() -> new AdoptionRefusedException(row, SerialAdoptionService.TAKEN));
         });
+    }
+
+    /** Stores only their keyed hashes. */
+    void writeInnerCodes(SerialCipher secret, SerialAdoption adoption, SerialList list) {
+        Map<PrintedSerial, Integer> items = new HashMap<>();
+        list.innerCodes.forEach(code -> items.put(code, items.size()));
+        serialIndexRepository
+                .addLinks(secret, adoption.ref(), LabelLink.HIDDEN, items)
+                .ifPresent(taken -> {
+                    throw new AdoptionRefusedException(
+                            list.rows.get(taken.item()).row(), SerialAdoptionService.TAKEN);
+                });
+        hiddenCodeRangeRepository.add(adoption.ref(), 0, adoption.count() - 1);
     }
 
     CodeIssueJob.Unissued codes(OrganisationId brand, String ref) {

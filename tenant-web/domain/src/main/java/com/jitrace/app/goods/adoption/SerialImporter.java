@@ -29,6 +29,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -45,16 +46,20 @@ public class SerialImporter implements Importer {
                     ColumnHeaderDictionary.SERIAL,
                     ColumnHeaderDictionary.CODE,
                     ColumnHeaderDictionary.OTHER_CODE,
-                    ColumnHeaderDictionary.LINK)
+                    ColumnHeaderDictionary.LINK,
+                    ColumnHeaderDictionary.CAP)
             .holding(CellValueKind.NEW_IDENTIFIER)
             .required();
 
+    private static final String HIDDEN_CODE = "hidden-code";
     private static final String GTIN = "gtin";
     private static final String WITH_GTIN = "withGtin";
     private static final String RANDOM = "random";
     private static final int PRODUCTS_MAX = 500;
-    private static final List<ImportField> FIELDS =
-            List.of(SERIAL_FIELD, ImportField.of(GTIN, ColumnHeaderDictionary.GTIN));
+    private static final List<ImportField> FIELDS = List.of(
+            SERIAL_FIELD,
+            ImportField.of(GTIN, ColumnHeaderDictionary.GTIN),
+            ImportField.of(HIDDEN_CODE, ColumnHeaderDictionary.HIDDEN_CODE));
 
     private final UnitOfWork unitOfWork;
     private final SerialAdoptionService serialAdoptionService;
@@ -161,6 +166,7 @@ public class SerialImporter implements Importer {
                 check.fault(e.fault);
             }
         }
+        Map<PrintedSerial, FieldRow> innerCodes = readInnerCodes(check, list, rows, firstLines);
         OrganisationId brand = list.right.brand();
         if (!serials.isEmpty()) {
             unitOfWork.readDatabaseOf(brand, list::requireAllowed);
@@ -170,11 +176,16 @@ public class SerialImporter implements Importer {
                         brand,
                         () -> serialTextReader
                                 .secret(brand)
-                                .map(secret -> serialIndexRepository.taken(secret, serials.keySet()))
+                                .map(secret -> serialIndexRepository.taken(
+                                        secret,
+                                        Stream.concat(serials.keySet().stream(), innerCodes.keySet().stream())
+                                                .toList()))
                                 .orElse(Set.of()))
-                .stream()
-                .flatMap(taken -> Stream.ofNullable(serials.get(taken)))
-                .forEach(row -> check.fault(row.fault(SERIAL, SerialAdoptionService.TAKEN)));
+                .forEach(taken -> check.fault(
+                        serials.containsKey(taken)
+                                ? serials.get(taken).fault(SERIAL, SerialAdoptionService.TAKEN)
+                                : Objects.requireNonNull(innerCodes.get(taken))
+                                        .fault(HIDDEN_CODE, SerialAdoptionService.TAKEN)));
         rows.stream()
                 .filter(row ->
                         row.text(SERIAL).contains("://") && row.text(SERIAL).contains("#"))
@@ -186,5 +197,28 @@ public class SerialImporter implements Importer {
                 () -> ImportRowChange.of(serial.text())
                         .with(GTIN, gtin + " · " + list.right.product().name())));
         return list;
+    }
+
+    /** A product's rows have an inner code each, or none has. */
+    private static Map<PrintedSerial, FieldRow> readInnerCodes(
+            ImportFileCheck check, SerialList list, List<FieldRow> rows, Map<PrintedSerial, Integer> firstLines) {
+        Map<PrintedSerial, FieldRow> innerCodes = new HashMap<>();
+        if (rows.stream().allMatch(row -> row.text(HIDDEN_CODE).isEmpty())) {
+            return innerCodes;
+        }
+        for (FieldRow row : rows) {
+            Optional<PrintedSerial> inner = ScannedLabelText.printed(row.text(HIDDEN_CODE))
+                    .filter(code -> !code.hasGtin() && !ImportTable.isShortened(code.text()));
+            inner.ifPresentOrElse(
+                    code -> {
+                        list.addInnerCode(code);
+                        innerCodes.putIfAbsent(code, row);
+                        Optional.ofNullable(firstLines.putIfAbsent(code, row.line()))
+                                .ifPresent(first -> check.fault(row.fault(HIDDEN_CODE, "list.twice", first)));
+                    },
+                    () -> check.fault(row.fault(HIDDEN_CODE, "serials.inner-form")));
+        }
+        check.noteOnce(LocalisableMessage.of("serials.with-inner"));
+        return innerCodes;
     }
 }

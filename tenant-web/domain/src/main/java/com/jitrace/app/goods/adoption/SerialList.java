@@ -18,6 +18,10 @@ final class SerialList {
     /** The reader of a long list takes them out as it goes. */
     final List<SerialRow> rows = new ArrayList<>();
 
+    /** A cap maker's, in the order of the rows; or none. */
+    final List<PrintedSerial> innerCodes = new ArrayList<>();
+
+    private final SerialGuessability innerSpread = new SerialGuessability();
     private final SerialGuessability spread = new SerialGuessability();
     private final Predicate<Code> isIssued;
     private final SerialAdoptionRights serialAdoptionRights;
@@ -46,6 +50,11 @@ final class SerialList {
         return new PrintedSerial(form.withGtin() ? right.product().gtin() : "", serial.text());
     }
 
+    void addInnerCode(PrintedSerial code) {
+        innerCodes.add(code);
+        innerSpread.add(code.text());
+    }
+
     int count() {
         return count;
     }
@@ -56,6 +65,9 @@ final class SerialList {
             throw new AdoptionRefusedException(0, "table.empty");
         }
         serialAdoptionRights.requireAllowed(right, form, spread, count);
+        if (!innerCodes.isEmpty()) {
+            serialAdoptionRights.requireUnguessable(right, innerSpread);
+        }
         return this;
     }
 }

@@ -1,7 +1,9 @@
 package com.jitrace.app.goods.code;
 
+import com.jitrace.app.goods.serial.LabelLink;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.store.SerialIndex;
+import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
 import com.jitrace.chain.merkle.Hash;
@@ -67,7 +69,8 @@ public class CodeLookup {
      * well-formed code. Other texts are left out. Call it outside transactions. In answers, name the item by its {@link #label}: the code behind a
      * guessable serial opens a record that the serial does not.
      *
-     * <p>The label of a supplied item names its stand-in; for its maker, and for the sender of a voided supply, only while that is on its way back.
+     * <p>The label of a supplied item names its stand-in; for its maker, and for the sender of a voided supply, only while that is on its way back. A
+     * label that a packing line has linked to an item names that item.
      */
     public Map<String, Code> read(OrganisationId self, Collection<String> texts) {
         Map<String, ScannedLabelText> labels = new HashMap<>();
@@ -75,15 +78,23 @@ public class CodeLookup {
         Map<String, Code> codes = new HashMap<>();
         labels.forEach((text, label) -> Code.read(label.serial()).ifPresent(code -> codes.put(text, code)));
         Map<Code, IssuedItem> issued = locate(codes.values());
-        Map<String, Boolean> supplied = new HashMap<>();
+        Map<String, SerialIndex.OtherItems> others = new HashMap<>();
+        Map<String, SerialIndex.AdoptedItem> mayBeLinked = new HashMap<>();
         Map<String, PrintedSerial> printed = new HashMap<>();
         labels.forEach((text, label) -> {
             IssuedItem item = issued.get(codes.get(text));
-            if (item != null
-                    && supplied.computeIfAbsent(item.ref(), ref -> serials.mayFindStandIns(self, item.brand(), ref))) {
-                printed.put(
-                        text, new PrintedSerial(item.gtin().value(), item.code().value()));
-            } else if (item == null && label.sscc().isEmpty()) {
+            if (item != null) {
+                SerialIndex.OtherItems other =
+                        others.computeIfAbsent(item.ref(), ref -> serials.otherItems(self, item.brand(), ref));
+                if (other.standIns()) {
+                    printed.put(
+                            text,
+                            new PrintedSerial(item.gtin().value(), item.code().value()));
+                }
+                if (other.carriers()) {
+                    mayBeLinked.put(text, indexed(item));
+                }
+            } else if (label.sscc().isEmpty()) {
                 ScannedLabelText.printed(text).ifPresent(serial -> printed.put(text, serial));
             }
         });
@@ -100,14 +111,53 @@ public class CodeLookup {
         });
         found.putAll(serials.find(self, Set.copyOf(tidied.values())));
         printed.putAll(tidied);
-        Map<String, Optional<BatchCache.Batch>> byRef = new HashMap<>();
+        Map<String, SerialIndex.AdoptedItem> items = new HashMap<>(mayBeLinked);
         printed.forEach((text, serial) -> Optional.ofNullable(found.get(serial))
                 .filter(item ->
                         !meansOriginal(self, issued.get(codes.get(text)), item) || serials.isComingTo(self, item))
-                .flatMap(item ->
-                        ItemCodeAccessService.ofShownSerial(byRef.computeIfAbsent(item.ref(), this::batch), item))
-                .ifPresent(code -> codes.put(text, code)));
+                .ifPresent(item -> items.put(text, item)));
+        codes.putAll(codesOfCarriers(items));
         return codes;
+    }
+
+    /** The codes of these items, or of those that carry their labels. */
+    private Map<String, Code> codesOfCarriers(Map<String, SerialIndex.AdoptedItem> items) {
+        Map<SerialIndex.AdoptedItem, SerialIndex.AdoptedItem> carriers = serials.carriers(items.values());
+        Map<String, Optional<BatchCache.Batch>> byRef = new HashMap<>();
+        Map<String, Code> codes = new HashMap<>();
+        items.forEach((text, named) -> {
+            SerialIndex.AdoptedItem item = carriers.getOrDefault(named, named);
+            ItemCodeAccessService.ofShownSerial(byRef.computeIfAbsent(item.ref(), this::batch), item)
+                    .ifPresent(code -> codes.put(text, code));
+        });
+        return codes;
+    }
+
+    /** The code of the item on which a packing line has put this one's label. Call it outside transactions. */
+    public Optional<Code> carrier(IssuedItem item) {
+        return serials.carriers(List.of(indexed(item))).values().stream()
+                .findFirst()
+                .flatMap(carrier -> ItemCodeAccessService.ofShownSerial(batch(carrier.ref()), carrier));
+    }
+
+    /** The link that stands for a cap maker's inner code, for whoever has shown that. Call it outside transactions. */
+    public Optional<HiddenCodeUrl> readInnerCode(OrganisationId brand, String typed) {
+        return innerForms(typed)
+                .flatMap(serial -> serials.findByInnerCode(brand, serial).stream())
+                .findFirst()
+                .flatMap(item -> batch(item.ref())
+                        .flatMap(batch -> ItemCodeAccessService.ofShownSerial(Optional.of(batch), item)
+                                .map(code -> new HiddenCodeUrl(
+                                        code, new SecretText(batch.withCodes(codes -> codes.inner(code)))))));
+    }
+
+    private static Stream<PrintedSerial> innerForms(String typed) {
+        return Stream.of(ScannedLabelText.printed(typed), ScannedLabelText.tidied(typed))
+                .flatMap(Optional::stream);
+    }
+
+    private static SerialIndex.AdoptedItem indexed(IssuedItem item) {
+        return new SerialIndex.AdoptedItem(item.brand(), item.ref(), item.index());
     }
 
     /** Those of these texts that name no item for this organisation, because they fit several. Call it outside transactions. */
@@ -233,13 +283,17 @@ public class CodeLookup {
         return looksLikeHiddenCode(text) && !CrockfordBase32.tidy(text).matches("[0-9]+");
     }
 
-    /** Whether the typed text is the item's hidden code; in a transaction on its brand's database. */
+    /** Whether the typed text is the item's hidden code, or its cap maker's inner code; in a transaction on its brand's database. */
     public boolean isHiddenCode(IssuedItem item, String typed) {
-        String hidden =
-                batchCache.of(item.brand(), item.ref()).orElseThrow().withCodes(codes -> codes.inner(item.code()));
+        BatchCache.Batch batch = batchCache.of(item.brand(), item.ref()).orElseThrow();
+        String hidden = batch.withCodes(codes -> codes.inner(item.code()));
         return MessageDigest.isEqual(
-                hidden.getBytes(StandardCharsets.UTF_8),
-                CrockfordBase32.tidy(typed).getBytes(StandardCharsets.UTF_8));
+                        hidden.getBytes(StandardCharsets.UTF_8),
+                        CrockfordBase32.tidy(typed).getBytes(StandardCharsets.UTF_8))
+                || (batch.isAdopted()
+                        && innerForms(typed)
+                                .flatMap(serial -> serials.findLinked(item.brand(), serial, LabelLink.HIDDEN).stream())
+                                .anyMatch(indexed(item)::equals));
     }
 
     /** Opens the commitment of an item; in a transaction on its brand's database. */

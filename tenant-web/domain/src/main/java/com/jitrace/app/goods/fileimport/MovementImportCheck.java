@@ -115,7 +115,8 @@ final class MovementImportCheck {
         List<String> unread =
                 others.stream().map(row -> row.text(MovementColumns.CODE)).toList();
         plain.putAll(codes.translate(Stream.concat(
-                        unread.stream(), others.stream().flatMap(row -> withGtin(row).stream()))
+                        rows.stream().map(row -> row.text(MovementColumns.CODE)),
+                        others.stream().flatMap(row -> withGtin(row).stream()))
                 .toList()));
         inOtherCase.putAll(inOtherCase(unread));
         ambiguous.addAll(codes.ambiguous(

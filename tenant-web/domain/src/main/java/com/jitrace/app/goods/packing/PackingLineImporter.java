@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.packing;
 
+import com.jitrace.app.goods.adoption.LabelLinkService;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ScannedLabelText;
@@ -24,10 +25,13 @@ import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.ImportTableLimits;
+import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.UnreadableTableException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.io.Writer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +54,7 @@ public class PackingLineImporter implements Importer {
     private final LotRepository lotRepository;
     private final UnitLabelRepository unitLabelRepository;
     private final PackingLockRepository packingLockRepository;
+    private final LabelLinkService labelLinkService;
 
     @Inject
     PackingLineImporter(
@@ -58,7 +63,9 @@ public class PackingLineImporter implements Importer {
             MovementService movementService,
             LotRepository lotRepository,
             UnitLabelRepository unitLabelRepository,
-            PackingLockRepository packingLockRepository) {
+            PackingLockRepository packingLockRepository,
+            LabelLinkService labelLinkService) {
+        this.labelLinkService = labelLinkService;
         this.unitOfWork = unitOfWork;
         this.packingRuleChecker = packingRuleChecker;
         this.movementService = movementService;
@@ -84,7 +91,7 @@ public class PackingLineImporter implements Importer {
 
     @Override
     public List<ImportField> fields(ImportTable table, ImportOptions options) {
-        return PackingLineFile.FIELDS;
+        return PackingLineFile.fields(table.header());
     }
 
     @Override
@@ -94,47 +101,71 @@ public class PackingLineImporter implements Importer {
 
     @Override
     public Writer check(ImportFileCheck check) throws UnreadableTableException {
-        List<PackedItem> items = new PackingLineFile(
-                        check,
-                        packingRuleChecker.read(check.file()
-                                .rows()
-                                .map(row -> row.text(PackingLineFile.CODE))
-                                .toList()))
-                .items();
+        Map<String, Code> codes = packingRuleChecker.read(check.file()
+                .rows()
+                .flatMap(row -> PackingLineFile.LABELS.stream().map(row::text))
+                .filter(text -> !text.isEmpty())
+                .toList());
+        Map<Code, IssuedItem> own = packingRuleChecker.ownItems(List.copyOf(codes.values()));
+        PackingLineFile file = new PackingLineFile(check, codes, own);
+        List<PackedItem> items = file.items();
         if (items.isEmpty() && check.isGood()) {
             throw new UnreadableTableException("movements.nothing");
         }
         Set<String> cases = items.stream().map(item -> item.inCase().value()).collect(Collectors.toSet());
         Map<String, String> before = unitOfWork.inTransaction(() -> unitLabelRepository.units(cases));
-        Map<Code, IssuedItem> own =
-                packingRuleChecker.ownItems(items.stream().map(PackedItem::code).toList());
+        List<LabelLinkService.Links> links = labelLinkService.check(file.furtherLabels(items), check);
         RowLotValidator stated = new RowLotValidator(unitOfWork, lotRepository);
         items.forEach(item -> Optional.ofNullable(own.get(item.code()))
                 .flatMap(issued -> stated.add(issued.productId(), item.release()))
                 .ifPresent(fault -> check.fault(fault.inLine(item.line()))));
         items.forEach(item -> Optional.ofNullable(own.get(item.code()))
-                .flatMap(issued -> RowGtinAndLotValidator.otherGtin(
-                        check.file().row(check.file().table().row(item.line())), issued))
+                .flatMap(issued -> RowGtinAndLotValidator.otherGtin(file.row(item), issued))
                 .ifPresent(check::fault));
         PackingRuleChecker.Plan plan = packingRuleChecker.ofItems(
                 items.stream().filter(item -> !check.hasFault(item.line())).toList(),
                 own,
                 ImportPlaceOption.in(check.options()));
-        report(items, plan, check);
+        report(file, items, plan, check);
         check.setFact(CASES, cases.size());
-        return run -> movementService.record(
-                plan.steps(),
-                write -> run.whole(() -> {
-                    Optional<String> taken = takenMeanwhile(cases, before);
-                    if (taken.isPresent()) {
-                        return SaveResult.NotStored.of(PackingLineFile.CASE, "line.number-in-use", taken.get());
-                    }
-                    stated.store();
-                    return MovementImportOutcomeReporter.outcome(write.get());
-                }));
+        return run -> {
+            List<Runnable> ownLinks = storeLinksOfOtherBrands(links);
+            return movementService.record(
+                    plan.steps(),
+                    write -> run.whole(() -> {
+                        Optional<String> taken = takenMeanwhile(cases, before);
+                        if (taken.isPresent()) {
+                            return SaveResult.NotStored.of(PackingLineFile.CASE, "line.number-in-use", taken.get());
+                        }
+                        stated.store();
+                        ownLinks.forEach(Runnable::run);
+                        return MovementImportOutcomeReporter.outcome(write.get());
+                    }));
+        };
     }
 
-    private static void report(List<PackedItem> items, PackingRuleChecker.Plan plan, ImportFileCheck check) {
+    /**
+     * Returns the writers of the other links, for the transaction of the steps. A contract manufacturer's links are in its brand's database, and go
+     * first: if the steps then fail, the same file can be sent again.
+     */
+    private List<Runnable> storeLinksOfOtherBrands(List<LabelLinkService.Links> links) {
+        List<Runnable> own = new ArrayList<>();
+        for (LabelLinkService.Links ofBrand : links) {
+            Runnable writer = labelLinkService.writer(ofBrand);
+            if (ofBrand.brand().equals(unitOfWork.user().organisation())) {
+                own.add(writer);
+            } else {
+                unitOfWork.inDatabaseOf(ofBrand.brand(), () -> {
+                    writer.run();
+                    return true;
+                });
+            }
+        }
+        return own;
+    }
+
+    private static void report(
+            PackingLineFile file, List<PackedItem> items, PackingRuleChecker.Plan plan, ImportFileCheck check) {
         plan.refusals()
                 .forEach((line, refusal) ->
                         check.fault(FieldFault.worded(fieldOf(refusal), refusal.publicCode(), refusal::sentence)
@@ -143,8 +174,7 @@ public class PackingLineImporter implements Importer {
                 item.line(),
                 RowEffect.ADD,
                 () -> ReleaseColumns.describe(
-                        ImportRowChange.of(ScannedLabelText.shown(
-                                        check.file().cell(item.line(), PackingLineFile.CODE), Code::inFives))
+                        labels(file, file.row(item))
                                 .with(PackingLineFile.CASE, item.inCase().value())
                                 .with(
                                         PackingLineFile.PALLET,
@@ -158,6 +188,17 @@ public class PackingLineImporter implements Importer {
                         .flatMap(item -> item.pallet().stream())
                         .distinct()
                         .count());
+    }
+
+    private static ImportRowChange labels(PackingLineFile file, FieldRow row) {
+        String itemField = file.itemField(row);
+        ImportRowChange change = ImportRowChange.of(ScannedLabelText.shown(row.text(itemField), Code::inFives));
+        for (String field : PackingLineFile.LABELS) {
+            if (!field.equals(itemField) && !row.text(field).isEmpty()) {
+                change = change.with(field, ScannedLabelText.shown(row.text(field), Code::inFives));
+            }
+        }
+        return change;
     }
 
     private static String fieldOf(MovementRefusal refusal) {

@@ -303,7 +303,7 @@ public class PartQueries {
      *
      * @param items indices in a batch, at least one
      */
-    static Sql mayOverlap(String firstColumn, String lastColumn, BitSet items) {
+    public static Sql mayOverlap(String firstColumn, String lastColumn, BitSet items) {
         int lowest = items.nextSetBit(0);
         Sql first = Sql.of(firstColumn);
         Sql bit = Sql.of("(? - ?)", first, lowest);

@@ -5,6 +5,7 @@ import com.jitrace.app.consumer.ownership.OwnableItemFinder;
 import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.HiddenCodeUrl;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import jakarta.inject.Inject;
@@ -26,6 +27,7 @@ public class HiddenCodeServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
     private final transient OwnableItemFinder ownableItemFinder;
+    private final transient CodeLookup codeLookup;
     private final transient HiddenCodeForm form;
     private final transient HiddenCodeCookies cookies;
     private final transient ProofOfWorkGuard proofOfWorkGuard;
@@ -34,11 +36,13 @@ public class HiddenCodeServlet extends HttpServlet {
     @Inject
     public HiddenCodeServlet(
             OwnableItemFinder ownableItemFinder,
+            CodeLookup codeLookup,
             HiddenCodeForm form,
             HiddenCodeCookies cookies,
             ProofOfWorkGuard proofOfWorkGuard,
             ItemPageBuilder itemPageBuilder) {
         this.ownableItemFinder = ownableItemFinder;
+        this.codeLookup = codeLookup;
         this.form = form;
         this.cookies = cookies;
         this.proofOfWorkGuard = proofOfWorkGuard;
@@ -114,7 +118,12 @@ public class HiddenCodeServlet extends HttpServlet {
         }
         HiddenCodeForm.Attempt attempt = form.submit(item.get(), asked(request), visit, request);
         if (attempt.wasRight()) {
-            keepTyped(before.code(), request, response);
+            Optional.ofNullable(request.getParameter("inner"))
+                    .flatMap(typed ->
+                            codeLookup.readInnerCode(item.get().issued().brand(), typed))
+                    .ifPresentOrElse(
+                            link -> cookies.keep(link, request, response),
+                            () -> keepTyped(before.code(), request, response));
         }
         Verdict after = opens
                 ? ownableItemFinder

@@ -6,6 +6,7 @@ import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.goods.code.BaseUrl;
+import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.governance.branddomain.ServedDomainCache;
 import com.jitrace.app.limit.NoFreeSlotException;
 import com.jitrace.app.text.Language;
@@ -117,6 +118,15 @@ public class ItemServlet extends HttpServlet {
                 && proofOfWorkGuard.turnedAway(request, response, address)) {
             return;
         }
+        if (isOfLinkedLabel(verdict, address)) {
+            // the page checks its proof against its address, and the chain knows only the item's own code
+            response.setStatus(HttpServletResponse.SC_SEE_OTHER);
+            response.setHeader(
+                    "Location",
+                    new ItemPageAddress(address.gtin(), verdict.code()).path()
+                            + (request.getQueryString() == null ? "" : "?" + request.getQueryString()));
+            return;
+        }
         if (verdict.isOpenedByOthers() && !verdict.isOpenedByOthersThanAt("")) {
             // the scan of the cap could not be counted, because only the place tells this stranger from a guest
             HiddenCodeCookies.scanned(request, verdict.code())
@@ -133,6 +143,13 @@ public class ItemServlet extends HttpServlet {
         page.firstPicture()
                 .ifPresent(picture -> response.addHeader("Link", "<" + picture + ">; rel=\"preload\"; as=\"image\""));
         itemPageBuilder.answer(page, request, response);
+    }
+
+    private static boolean isOfLinkedLabel(Verdict verdict, ItemPageAddress address) {
+        return verdict.item()
+                .filter(item -> !Code.read(address.serial()).equals(Optional.of(item.code())))
+                .filter(item -> !address.serial().equals(verdict.serial()))
+                .isPresent();
     }
 
     private ItemPage page(Verdict verdict, ItemPageParameters asked, HttpServletRequest request) {

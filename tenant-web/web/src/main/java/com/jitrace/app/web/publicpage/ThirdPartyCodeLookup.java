@@ -2,10 +2,12 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.verification.PublicSerialLookup;
 import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.HiddenCodeUrl;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.governance.branddomain.ServedDomainCache;
 import com.jitrace.app.governance.branddomain.ServedDomainCache.ServedDomain;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.net.URLEncoder;
@@ -15,10 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Looks up a previous vendor's codes and links, and makers' marks. They name no brand, so the brand's own domain must. */
+/** Looks up a previous vendor's codes and links, makers' marks, and linked labels. They name no brand, so the brand's own domain must. */
 @ApplicationScoped
 public class ThirdPartyCodeLookup {
-    /** @param page the path of the item's page, if the text is a random serial */
+    /** @param page the path of the item's page, if the text is a random serial or label, or a cap's inner code */
     public record Lookup(String brand, boolean guessable, Optional<String> page) {}
 
     private final ServedDomainCache servedDomainCache;
@@ -47,16 +49,21 @@ public class ThirdPartyCodeLookup {
                                 .flatMap(codeLookup::issuer)
                                 .isEmpty())
                         .flatMap(domain -> publicSerialLookup
-                                .weakestOf(domain.brand(), "")
-                                .map(weakest -> new Lookup(
-                                        domain.brandName(),
-                                        weakest.guessable(),
-                                        codeLookup
-                                                .readRandom(domain.brand(), serial)
-                                                .flatMap(codeLookup::locate)
-                                                .map(item ->
-                                                        "/01/" + item.gtin().value() + "/21/"
-                                                                + item.code().value())))));
+                                .hasGuessableLabels(domain.brand())
+                                .map(guessable -> new Lookup(
+                                        domain.brandName(), guessable, page(domain.brand(), serial, typed)))));
+    }
+
+    private Optional<String> page(OrganisationId brand, PrintedSerial serial, String typed) {
+        return codeLookup
+                .readRandom(brand, serial)
+                .flatMap(codeLookup::locate)
+                .map(item -> "/01/" + item.gtin().value() + "/21/" + item.code().value())
+                .or(() -> codeLookup
+                        .readInnerCode(brand, typed)
+                        .map(link -> HiddenCodeUrl.PATH
+                                + link.code().value()
+                                + link.hiddenCode().reveal()));
     }
 
     /** Where a request under the brand's domain goes on, if its address can be such a link, or has such a code behind {@code /c/}. */

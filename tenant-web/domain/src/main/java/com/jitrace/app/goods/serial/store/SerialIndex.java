@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.serial.store;
 
 import com.jitrace.app.goods.serial.AuthorisedProducers;
+import com.jitrace.app.goods.serial.LabelLink;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.supplied.SupplyLinkQueries;
@@ -20,6 +21,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +49,7 @@ public class SerialIndex {
     private final Clock clock;
     private final SerialAdoptionRepository serialAdoptionRepository;
     private final SerialIndexRepository serialIndexRepository;
+    private final LinkedCodeRepository linkedCodeRepository;
     private final SupplyLinkQueries supplyLinkQueries;
     private final ItemRunTableRepository itemRunTableRepository;
 
@@ -59,8 +63,10 @@ public class SerialIndex {
             Clock clock,
             SerialAdoptionRepository serialAdoptionRepository,
             SerialIndexRepository serialIndexRepository,
+            LinkedCodeRepository linkedCodeRepository,
             SupplyLinkQueries supplyLinkQueries,
             ItemRunTableRepository itemRunTableRepository) {
+        this.linkedCodeRepository = linkedCodeRepository;
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.serialTextReader = serialTextReader;
@@ -96,7 +102,41 @@ public class SerialIndex {
                                             found.index() / SerialCipher.BLOCK_SERIALS,
                                             found.sealed());
                                     return new AdoptedItem(brand, found.ref(), found.index());
-                                }))));
+                                })))
+                        .or(() -> findLinked(brand, serial, LabelLink.RANDOM)));
+    }
+
+    /** The item that has this text as such a link; in a session on the brand's database. */
+    public Optional<AdoptedItem> findLinked(OrganisationId brand, PrintedSerial serial, LabelLink link) {
+        return linkedCodeRepository.count(link) == 0
+                ? Optional.empty()
+                : serialTextReader
+                        .secret(brand)
+                        .flatMap(secret -> serialIndexRepository.findLinked(secret.hasher(), serial, link))
+                        .map(found -> new AdoptedItem(brand, found.ref(), found.itemIndex()));
+    }
+
+    /** The item of a cap maker's inner code. Call it outside transactions. */
+    public Optional<AdoptedItem> findByInnerCode(OrganisationId brand, PrintedSerial serial) {
+        return databases.readOnly(brand, () -> findLinked(brand, serial, LabelLink.HIDDEN));
+    }
+
+    /** For those of these items whose codes were put on other items, the items that carry them. Call it outside transactions. */
+    public Map<AdoptedItem, AdoptedItem> carriers(Collection<AdoptedItem> items) {
+        Map<AdoptedItem, AdoptedItem> carriers = new HashMap<>();
+        for (List<AdoptedItem> ofBatch :
+                items.stream().collect(Collectors.groupingBy(AdoptedItem::ref)).values()) {
+            OrganisationId brand = ofBatch.getFirst().brand();
+            String ref = ofBatch.getFirst().ref();
+            BitSet indexes = new BitSet();
+            ofBatch.forEach(item -> indexes.set(item.index()));
+            databases
+                    .readOnly(brand, () -> linkedCodeRepository.among(ref, indexes))
+                    .forEach(code -> carriers.put(
+                            new AdoptedItem(brand, ref, code.itemIndex()),
+                            new AdoptedItem(brand, code.toRef(), code.toIndex())));
+        }
+        return carriers;
     }
 
     /** For an organisation, among the serials of its brands. One that is {@link #ambiguous} is left out. Call it outside transactions. */
@@ -205,17 +245,28 @@ public class SerialIndex {
         return databases.readOnly(reader, () -> readModelQueries.state(item.ref(), item.index()));
     }
 
-    /** False if no code of this brand's batch can be a serial of another brand that the organisation works for. */
-    public boolean mayFindStandIns(OrganisationId self, OrganisationId brand, String ref) {
-        return databases.readOnly(
-                        brand,
-                        () -> cache.get(
-                                SupplyLinkQueries.ANY, List.of(ref), () -> serialIndexRepository.hasSupplyLinks(ref)))
-                && organisationDirectory.parties(self, PartyScope.NOT_DECLINED).stream()
-                        .anyMatch(party -> !party.tenant().equals(brand));
+    /**
+     * Which other items the codes of a batch may name.
+     *
+     * @param standIns false if none of them can be a serial of another brand that the organisation works for
+     * @param carriers whether some were put on other items
+     */
+    public record OtherItems(boolean standIns, boolean carriers) {}
+
+    public OtherItems otherItems(OrganisationId self, OrganisationId brand, String ref) {
+        OtherItems any = databases.readOnly(
+                brand,
+                () -> new OtherItems(
+                        cache.get(SupplyLinkQueries.ANY, List.of(ref), () -> serialIndexRepository.hasSupplyLinks(ref)),
+                        linkedCodeRepository.hasCodes(ref)));
+        return new OtherItems(
+                any.standIns()
+                        && organisationDirectory.parties(self, PartyScope.NOT_DECLINED).stream()
+                                .anyMatch(party -> !party.tenant().equals(brand)),
+                any.carriers());
     }
 
-    /** A guessable serial shows no possession. So a partner finds only items that it held or was sent, or is to make. */
+    /** A guessable serial shows no possession. So a partner finds only items that it held or was sent, or is to make; and none by a guessable link, which would tell it the item's code. */
     private List<SerialIndexRepository.Bound> visible(Party party, Set<PrintedSerial> serials) {
         OrganisationId brand = party.tenant();
         List<SerialIndexRepository.Bound> all = databases
@@ -227,6 +278,7 @@ public class SerialIndex {
                                 .orElse(List.of()))
                 .stream()
                 .filter(SerialIndexRepository.Bound::isSent)
+                .filter(one -> !one.isLink() || !one.guessable() || brand.equals(party.organisation()))
                 .toList();
         if (brand.equals(party.organisation()) || all.stream().noneMatch(SerialIndexRepository.Bound::guessable)) {
             return all;

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.serial.store;
 
+import com.jitrace.app.goods.serial.LabelLink;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.supplied.SupplyLinkQueries;
@@ -26,21 +27,39 @@ public class SerialIndexRepository {
 
     private static final int ROWS_PER_STATEMENT_MAX = 1_000;
 
+    /** The row {@code i} counts, with {@code a} as its batch's adoption, if that has one. */
+    private static final String IN_FORCE = "(i.link IN ('RANDOM', 'GUESSABLE') OR a.state <> 'GIVEN_UP')";
+
     /** @param earlier the item of the same list with that serial; empty if another list has it */
     public record Duplicate(int item, Optional<Integer> earlier) {}
 
-    /** An item that has a serial. */
+    /**
+     * An item that has a serial.
+     *
+     * @param productId "" if the item has no adopted serial
+     * @param isLink whether the serial is only a {@link LabelLink}
+     */
     public record Bound(
-            PrintedSerial serial, String ref, int index, String productId, boolean guessable, boolean isSent) {}
+            PrintedSerial serial,
+            String ref,
+            int index,
+            String productId,
+            boolean guessable,
+            boolean isSent,
+            boolean isLink) {}
+
+    record LinkedItem(String ref, int itemIndex) {}
 
     /** @param sealed the block of serials that has the item's */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record ItemWithBlock(String ref, int index, byte[] sealed) {}
 
     private final Session session;
+    private final LinkedCodeRepository linkedCodeRepository;
 
     @Inject
-    SerialIndexRepository(Session session) {
+    SerialIndexRepository(Session session, LinkedCodeRepository linkedCodeRepository) {
+        this.linkedCodeRepository = linkedCodeRepository;
         this.session = session;
     }
 
@@ -53,36 +72,60 @@ public class SerialIndexRepository {
                         sorted.get(at).item(), Optional.of(sorted.get(at - 1).item())));
             }
         }
+        long gtin = scope(adoption.serial(""));
         for (List<SerialIndexEntry> some : portions(sorted)) {
-            insert("INSERT IGNORE", adoption, some);
+            insert("INSERT IGNORE", gtin, adoption.ref(), "", some);
             if (Sql.of("SELECT ROW_COUNT()").number(session) != some.size()) {
-                Optional<Duplicate> taken = takenByOthers(adoption, some);
+                Optional<Duplicate> taken = taken(gtin, Sql.of("i.ref <> ?", adoption.ref()), some);
                 if (taken.isPresent()) {
                     return taken;
                 }
-                insert("REPLACE", adoption, some);
+                insert("REPLACE", gtin, adoption.ref(), "", some);
             }
         }
         return Optional.empty();
     }
 
-    private void insert(String verb, SerialAdoption adoption, List<SerialIndexEntry> some) {
-        long gtin = scope(adoption.serial(""));
+    /**
+     * Adds further texts for items of a batch, unless one of them is taken; the caller must then roll back.
+     *
+     * @param items by their texts, which all have the same GTIN or none
+     */
+    public Optional<Duplicate> addLinks(
+            SerialCipher secret, String ref, LabelLink link, Map<PrintedSerial, Integer> items) {
+        Function<String, byte[]> hasher = secret.hasher();
+        long gtin = scope(items.keySet().iterator().next());
+        for (List<SerialIndexEntry> some : portions(items.entrySet().stream()
+                .map(one -> SerialIndexEntry.of(hasher.apply(one.getKey().text()), one.getValue()))
+                .sorted()
+                .toList())) {
+            Optional<Duplicate> taken = taken(gtin, Sql.of("TRUE"), some);
+            if (taken.isPresent()) {
+                return taken;
+            }
+            insert("REPLACE", gtin, ref, link.name(), some);
+        }
+        linkedCodeRepository.addCount(ref, link, items.size());
+        return Optional.empty();
+    }
+
+    private void insert(String verb, long gtin, String ref, String link, List<SerialIndexEntry> some) {
         Sql.of(
-                        verb + " INTO serial_index (hash, gtin, ref, item_index) VALUES (?)"
+                        verb + " INTO serial_index (hash, gtin, ref, item_index, link) VALUES (?)"
                                 + ",(?)".repeat(some.size() - 1),
                         some.stream()
-                                .map(one -> List.of(one.hash(), gtin, adoption.ref(), one.item()))
+                                .map(one -> List.of(one.hash(), gtin, ref, one.item(), link))
                                 .toArray())
                 .execute(session);
     }
 
-    private Optional<Duplicate> takenByOthers(SerialAdoption adoption, List<SerialIndexEntry> some) {
+    private Optional<Duplicate> taken(long gtin, Sql condition, List<SerialIndexEntry> some) {
         return Sql.of(
-                        "SELECT i.hash FROM serial_index i STRAIGHT_JOIN serial_adoption a ON a.ref = i.ref WHERE i.hash IN (?) AND i.gtin = ? AND i.ref <> ? AND a.state <> 'GIVEN_UP' LIMIT 1 FOR UPDATE",
+                        "SELECT i.hash FROM serial_index i LEFT JOIN serial_adoption a ON a.ref = i.ref WHERE i.hash IN (?) AND i.gtin = ? AND ? AND "
+                                + IN_FORCE + " LIMIT 1 FOR UPDATE",
                         some.stream().map(SerialIndexEntry::hash).toList(),
-                        scope(adoption.serial("")),
-                        adoption.ref())
+                        gtin,
+                        condition)
                 .first(session, row -> SerialIndexEntry.of(row.getBytes("hash"), 0))
                 .flatMap(taken -> some.stream().filter(taken::hasHashOf).findFirst())
                 .map(one -> new Duplicate(one.item(), Optional.empty()));
@@ -112,7 +155,10 @@ public class SerialIndexRepository {
                                     .distinct()
                                     .toList());
             found.addAll(Sql.of(
-                            "SELECT IF(a.with_gtin, a.gtin, '') AS printed_gtin, i.hash, i.ref, i.item_index, a.product_id, a.guessable, a.state = 'SENT' AS sent FROM serial_index i STRAIGHT_JOIN serial_adoption a ON a.ref = i.ref WHERE a.state <> 'GIVEN_UP' AND ?",
+                            "SELECT IF(i.gtin = 0, '', LPAD(i.gtin, 14, '0')) AS printed_gtin, i.hash, i.ref, i.item_index, COALESCE(a.product_id, '') AS product_id,"
+                                    + " IF(i.link = '', a.guessable, i.link = 'GUESSABLE') AS guessable, COALESCE(a.state = 'SENT', TRUE) AS sent, i.link <> '' AS linked"
+                                    + " FROM serial_index i LEFT JOIN serial_adoption a ON a.ref = i.ref WHERE "
+                                    + IN_FORCE + " AND ?",
                             wanted)
                     .list(
                             session,
@@ -125,7 +171,8 @@ public class SerialIndexRepository {
                                     row.getInt("item_index"),
                                     row.getString("product_id"),
                                     row.getBoolean("guessable"),
-                                    row.getBoolean("sent"))));
+                                    row.getBoolean("sent"),
+                                    row.getBoolean("linked"))));
         }
         return found.stream().distinct().toList();
     }
@@ -159,7 +206,7 @@ public class SerialIndexRepository {
 
     Optional<ItemWithBlock> findRandom(Function<String, byte[]> hasher, PrintedSerial serial) {
         return Sql.of(
-                        "SELECT i.ref, i.item_index, b.sealed FROM serial_index i JOIN serial_adoption a ON a.ref = i.ref JOIN serial_block b ON b.ref = i.ref AND b.number = i.item_index DIV ? WHERE i.hash = ? AND i.gtin = ? AND NOT a.guessable",
+                        "SELECT i.ref, i.item_index, b.sealed FROM serial_index i JOIN serial_adoption a ON a.ref = i.ref JOIN serial_block b ON b.ref = i.ref AND b.number = i.item_index DIV ? WHERE i.hash = ? AND i.gtin = ? AND i.link = '' AND NOT a.guessable",
                         SerialCipher.BLOCK_SERIALS,
                         hasher.apply(serial.text()),
                         scope(serial))
@@ -167,6 +214,16 @@ public class SerialIndexRepository {
                         session,
                         row -> new ItemWithBlock(
                                 row.getString("ref"), row.getInt("item_index"), row.getBytes("sealed")));
+    }
+
+    Optional<LinkedItem> findLinked(Function<String, byte[]> hasher, PrintedSerial serial, LabelLink link) {
+        return Sql.of(
+                        "SELECT i.ref, i.item_index FROM serial_index i LEFT JOIN serial_adoption a ON a.ref = i.ref WHERE i.hash = ? AND i.gtin = ? AND i.link = ? AND "
+                                + IN_FORCE,
+                        hasher.apply(serial.text()),
+                        scope(serial),
+                        link.name())
+                .first(session, LinkedItem.class);
     }
 
     boolean hasSupplyLinks(String ref) {

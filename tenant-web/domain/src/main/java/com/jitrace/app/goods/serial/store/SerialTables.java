@@ -12,6 +12,8 @@ class SerialTables implements TableOwner {
     @Override
     public List<DatabaseTable> tables() {
         return List.of(
+                DatabaseTable.ofOrganisation("linked_batch").versioned(),
+                DatabaseTable.ofOrganisation("linked_code").exported(),
                 DatabaseTable.ofOrganisation("serial_adoption").exported().versioned(),
                 DatabaseTable.ofOrganisation("serial_block"),
                 DatabaseTable.ofOrganisation("serial_index"),

@@ -58,7 +58,7 @@ public class PackingFilesResource {
             operationId = "importPackingFile",
             summary = "Release and pack from a line's file",
             description =
-                    "The columns are code, case, pallet, lot, made, expires, best before and status. A job records all rows or none.")
+                    "The columns are code, cap, box, case, pallet, lot, made, expires, best before and status. The labels in code, cap and box are linked, so that each finds the item. A job records all rows or none.")
     @APIResponseSchema(value = PackingFileAnswer.class, responseCode = "202")
     public Response take(
             @BeanParam LinePlaceParameters place,
