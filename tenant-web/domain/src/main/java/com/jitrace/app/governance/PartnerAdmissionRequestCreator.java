@@ -94,7 +94,7 @@ public class PartnerAdmissionRequestCreator {
      */
     public void createAdmitted(OrganisationId brand, OrganisationId prepared, String name) {
         organisationDirectory.admitPartner(
-                prepared, name.replaceAll("[^\\p{L}\\p{N}]+", " ").strip());
+                prepared, name.replaceAll("[\\p{C}\\s]+", " ").strip());
         ask(brand, prepared);
         admitted(brand, prepared);
     }

@@ -23,7 +23,7 @@ class AccountOrganisationQueries {
 
     SignedInUser describe(Account account) {
         return account.signedIn(
-                session.find(Organisation.class, account.organisationId()).name());
+                session.find(Organisation.class, account.organisationId()).ownName());
     }
 
     Organisation.Kind kindOf(SignedInUser who) {

@@ -216,7 +216,7 @@ public class InvitationService {
                         accountOrganisationQueries
                                 .findOrganisation(found.organisation().value())
                                 .orElseThrow()
-                                .name(),
+                                .ownName(),
                         found.guest().login(),
                         found.guest().name(),
                         accountRepository.inviter(found))));
@@ -271,7 +271,7 @@ public class InvitationService {
         return account.signedIn(accountOrganisationQueries
                 .findOrganisation(account.organisationId())
                 .orElseThrow()
-                .name());
+                .ownName());
     }
 
     private Optional<InvitationLinkHandler.OpenInvitation> open(String token) {

@@ -55,8 +55,16 @@ public class Organisation {
 
     /** Nobody has checked a partner's name, so it gives way to a brand's. The directories of its brands keep the old one. */
     void freeName() {
-        name = name.substring(0, Math.min(name.length(), KEPT_NAME_CHARACTERS_MAX)) + " "
-                + id.substring(0, SUFFIX_DIGITS);
+        name = name.substring(0, Math.min(name.length(), KEPT_NAME_CHARACTERS_MAX)) + suffix();
+    }
+
+    private String suffix() {
+        return " " + id.substring(0, SUFFIX_DIGITS);
+    }
+
+    /** The name that its own people see: without the suffix that tells it from an organisation whose name was checked. */
+    public String ownName() {
+        return name.endsWith(suffix()) ? name.substring(0, name.length() - suffix().length()) : name;
     }
 
     Organisation proved(String by, long at) {

@@ -173,6 +173,26 @@ class ListedPartnersIT {
     }
 
     @Test
+    void aDealerIsInvitedAndSignsInUnderTheNameThatTheListHas() {
+        String name = "义乌茶业（浙江）有限公司";
+        String token = link(ADMIN, ADMIN.record("tiers", dealer(name)).getString("party"));
+        InvitationService invitations = APPLICATION.the(InvitationService.class);
+        InvitationService.Welcome welcome = invitations.look(token).orElseThrow();
+        join(token);
+
+        assertThat(welcome.organisation()).isEqualTo(name);
+        assertThat(APPLICATION
+                        .the(AccountService.class)
+                        .byLogin(welcome.login())
+                        .orElseThrow()
+                        .organisationName())
+                .isEqualTo(name);
+        assertThat(APPLICATION.the(OrganisationDirectory.class).named(name))
+                .as("nobody has checked the name, so it stays free")
+                .isEmpty();
+    }
+
+    @Test
     void aDealerThatSignsInLaterChasesTakesBackAndResellsWhatTheBrandReportedForIt() {
         String party = ADMIN.record("tiers", dealer("回头商行")).getString("party");
         ADMIN.record("shipments", bottles.items(0, 2).and("to", party));
