@@ -43,6 +43,8 @@ public record ScannedLabelText(
     private static final Pattern GAPS = Pattern.compile("[\\s-]+");
     private static final Pattern ITEM_LINK =
             Pattern.compile("(?i)/(?:01/([0-9]{8,14})(?:/22/[^/]+|/10/([^/]+)){0,2}/21|c(?!/.*/21/))/([^/|]+)");
+    private static final Pattern PRODUCT_LINK =
+            Pattern.compile("/01/([0-9]{8,14})(?:/22/[^/]+)?(?:/10/([^/|]+))?[/|]?$");
     private static final Pattern HIDDEN_CODE_LINK = Pattern.compile("(?i)/h/([0-9A-Z]{20})(?:[0-9A-Z]{13})?[/|]?$");
     private static final Pattern UNIT_LINK = Pattern.compile("/00/([0-9]{18})(?:[/|]|$)");
     private static final Pattern BETWEEN_LABELS = Pattern.compile("(?i)[\\s\\p{Z},;，；]+|(?=https?://)");
@@ -80,6 +82,28 @@ public record ScannedLabelText(
         return seen.length() > CHARACTERS_MAX || hasSeveral(seen) ? NOTHING : ofOne(seen);
     }
 
+    /** The same, but also for a label or link that has a GTIN, perhaps a lot, and no serial. */
+    public static ScannedLabelText ofProduct(String seen) {
+        ScannedLabelText item = of(seen);
+        if (!item.gtin.isEmpty() || seen.length() > CHARACTERS_MAX) {
+            return item;
+        }
+        String text = unwrapped(seen);
+        Matcher link = PRODUCT_LINK.matcher(text.split("[?#]", 2)[0]);
+        return ofElements(
+                link.find()
+                        ? Map.of(
+                                Gs1ElementStringSplitter.GTIN, link.group(1),
+                                Gs1ElementStringSplitter.LOT, unescaped(Objects.requireNonNullElse(link.group(2), "")))
+                        : Gs1ElementStringSplitter.ofAnyLength(text.replace(" ", "")));
+    }
+
+    private static String unwrapped(String seen) {
+        return WRAPPING.matcher(
+                        SEPARATOR.matcher(SpellingNormaliser.plain(seen)).replaceAll("|"))
+                .replaceAll("");
+    }
+
     /** Whether the text has the labels of several items or units. */
     public static boolean hasSeveral(String seen) {
         String[] words = BETWEEN_LABELS.split(seen.substring(0, Math.min(seen.length(), CHARACTERS_MAX)), -1);
@@ -109,9 +133,7 @@ public record ScannedLabelText(
                 && CODE_FORM.matcher(seen).matches()) {
             return ofElements(Map.of(Gs1ElementStringSplitter.SERIAL, seen));
         }
-        String text = WRAPPING.matcher(
-                        SEPARATOR.matcher(SpellingNormaliser.plain(seen)).replaceAll("|"))
-                .replaceAll("");
+        String text = unwrapped(seen);
         return ofLink(text).orElseGet(() -> ofString(CAPTION.matcher(text).replaceFirst("")));
     }
 

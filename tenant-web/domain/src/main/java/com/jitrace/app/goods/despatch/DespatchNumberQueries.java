@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.despatch;
 
+import com.jitrace.app.goods.movement.command.DespatchAdvice;
+import com.jitrace.app.organisation.listing.WordSearch;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -19,13 +21,17 @@ public class DespatchNumberQueries {
         this.despatchRepository = despatchRepository;
     }
 
-    /** The rows {@code id, name, detail, is_exact} of the despatches whose number or order contains the text, newest first. */
+    /** The rows {@code id, name, detail, is_exact} of the despatches whose number or orders contain each word, newest first. */
     public static Sql containing(String text) {
         return Sql.of(
-                "SELECT id, number AS name, REPLACE(orders, ?, ', ') AS detail, FALSE AS is_exact FROM despatch WHERE number LIKE ? OR orders LIKE ? ORDER BY changed_at DESC",
+                "SELECT id, number AS name, REPLACE(orders, ?, ', ') AS detail, FALSE AS is_exact FROM despatch WHERE ? ORDER BY changed_at DESC",
                 "\n",
-                Sql.containing(text),
-                Sql.containing(text));
+                WordSearch.of(text).in("number, orders"));
+    }
+
+    /** The order that the papers of this entry's shipment name, or "". */
+    public String orderOf(String entry) {
+        return despatchRepository.adviceOf(entry).map(DespatchAdvice::order).orElse("");
     }
 
     /** The despatches that this organisation sent with this number, or with the id in "number · id". Two receivers can have the same number. */

@@ -12,6 +12,8 @@ import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.SqlList;
+import com.jitrace.app.organisation.listing.WordSearch;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.GoodsSumQueries;
@@ -27,7 +29,7 @@ import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /**
- * Finds items, units, orders, despatches, lots, products, partners and reports by one text. What the organisation may not see is not found. Half a code leads
+ * Finds items, units, orders, despatches, lots, heats, products, partners and reports by one text, whose words may come in any order. What the organisation may not see is not found. Half a code leads
  * to its order and never to whole codes, because lists of codes need a second person.
  */
 @ApplicationScoped
@@ -81,12 +83,14 @@ public class SearchQueries {
         return Stream.of(
                         numbered(text),
                         adopted(text.text()),
+                        makersSerials(text.text()),
                         near(text),
                         units(UnitLabelRepository.numberIn(text.text()).orElse(text.text())),
                         orders(text),
                         despatches(text.text()),
                         lots(text.text()),
                         makersLots(text.text()),
+                        heats(text.text()),
                         products(text.text()),
                         partners(text.text()),
                         reports(text.text()))
@@ -172,22 +176,65 @@ public class SearchQueries {
                 : rows(SearchMatch.Kind.DESPATCH, DespatchNumberQueries.containing(text));
     }
 
+    /** One word is in the lot's number, and the others may name its product. */
     private List<SearchMatch> lots(String text) {
+        WordSearch words = WordSearch.of(text);
+        ScannedLabelText scan = ScannedLabelText.ofProduct(text);
         return rows(
                 SearchMatch.Kind.LOT,
                 Sql.of(
                         "SELECT l.id, l.label AS name, p.name AS detail, FALSE AS is_exact FROM production_lot l JOIN product p ON p.id = l.product_id"
-                                + " WHERE LOWER(l.label) LIKE LOWER(?) ORDER BY l.created_at DESC",
-                        Sql.containing(text)));
+                                + " WHERE ? AND ? OR p.gtin = ? AND l.label = ? ORDER BY l.created_at DESC",
+                        words.any(word -> SqlList.containing(word, "l.label")),
+                        words.in("l.label, p.name, p.sku"),
+                        scan.gtin(),
+                        scan.lot()));
     }
 
-    /** The lots in the makers' records of parts, by their whole number or that of their heat. An own lot with the same number does not hide them. */
+    /** The lots in the makers' records of parts, by their number or that of their heat. An own lot with the same number does not hide them. */
     private List<SearchMatch> makersLots(String text) {
-        return rows(SearchMatch.Kind.LOT, Sql.of("""
-                SELECT CONCAT('lot:', l.item) AS id, l.lot AS name, CONCAT_WS(' · ', p.name, m.name) AS detail, FALSE AS is_exact
-                FROM (SELECT author_party, product_id, lot, MIN(CONCAT(ref, '/', first_index)) AS item FROM part_record
-                  WHERE lot = ? OR heat = ? GROUP BY author_party, product_id, lot) l
-                LEFT JOIN product p ON p.id = l.product_id LEFT JOIN partner m ON m.party_id = l.author_party ORDER BY l.lot, l.item""", text, text));
+        return rows(
+                SearchMatch.Kind.LOT,
+                Sql.of(
+                        "SELECT CONCAT('lot:', MIN(CONCAT(r.ref, '/', r.first_index))) AS id, r.lot AS name, ? AND r.lot <> ''"
+                                + " GROUP BY r.author_party, r.product_id, r.lot ORDER BY 2, 1",
+                        ofPartRecords(text, "r.lot", "r.heat")));
+    }
+
+    /** A heat is traced like a lot, across the lots that were made from it. */
+    private List<SearchMatch> heats(String text) {
+        return rows(
+                SearchMatch.Kind.LOT,
+                Sql.of(
+                        "SELECT r.heat AS id, r.heat AS name, ? GROUP BY r.heat ORDER BY 1",
+                        ofPartRecords(text, "r.heat")));
+    }
+
+    private List<SearchMatch> makersSerials(String text) {
+        return rows(
+                SearchMatch.Kind.ITEM,
+                Sql.of(
+                        "SELECT CONCAT(r.ref, '/', r.first_index) AS id, MIN(r.serial) AS name, ? GROUP BY r.ref, r.first_index ORDER BY 2, 1",
+                        ofPartRecords(text, "r.serial")));
+    }
+
+    /**
+     * The rest of a grouped query on the records {@code r} that have the text, or one of its words, as the whole value of one of these columns. A
+     * manufacturer has millions of records, so a part of a number finds none. The other words may name the part or its maker.
+     */
+    private static Sql ofPartRecords(String text, String... columns) {
+        WordSearch words = WordSearch.of(text);
+        List<String> numbers =
+                Stream.concat(Stream.of(text), words.words().stream()).toList();
+        return Sql.of(
+                "LEFT(GROUP_CONCAT(DISTINCT CONCAT_WS(' · ', p.name, m.name) SEPARATOR ', '), 200) AS detail, FALSE AS is_exact FROM part_record r"
+                        + " LEFT JOIN product p ON p.id = r.product_id LEFT JOIN partner m ON m.party_id = r.author_party WHERE (?) AND ?",
+                Sql.joined(
+                        " OR ",
+                        Stream.of(columns)
+                                .map(column -> Sql.of(column + " IN (?)", numbers))
+                                .toList()),
+                words.in("r.serial, r.lot, r.heat, p.name, p.sku, m.name"));
     }
 
     /** A brand finds its own products, a partner those that it has or had. */
@@ -219,9 +266,8 @@ public class SearchQueries {
         return rows(
                 SearchMatch.Kind.PARTNER,
                 Sql.of(
-                        "SELECT party_id AS id, name, '' AS detail, FALSE AS is_exact FROM partner WHERE name LIKE ? OR number LIKE ? ORDER BY number = ? DESC, name",
-                        Sql.containing(text),
-                        Sql.containing(text),
+                        "SELECT party_id AS id, name, '' AS detail, FALSE AS is_exact FROM partner WHERE ? ORDER BY number = ? DESC, name",
+                        WordSearch.of(text).in("name, number"),
                         text));
     }
 

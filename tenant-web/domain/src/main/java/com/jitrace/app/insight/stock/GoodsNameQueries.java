@@ -1,8 +1,10 @@
 package com.jitrace.app.insight.stock;
 
 import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.listing.WordSearch;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import com.jitrace.app.organisation.partner.PartnerLookup;
@@ -35,6 +37,9 @@ public class GoodsNameQueries {
 
     /** More take longer to send and parse than to find again. */
     private static final int NAMED_BATCHES_MAX = 200;
+
+    /** Beside other words, a shorter number is a size or a model, which most GTINs would contain by chance. */
+    private static final int GTIN_WORD_DIGITS_MIN = 5;
 
     /** The product of a batch. */
     public record BatchProduct(OrganisationId brand, String id, String name, String unit) {}
@@ -169,7 +174,7 @@ public class GoodsNameQueries {
     }
 
     /**
-     * The condition for rows of this organisation's sums whose batch is the text, or whose product has it in its name or GTIN.
+     * The condition for rows of this organisation's sums whose batch is the text, or whose product is {@linkplain #named named} by it.
      *
      * @param product id of the only product that counts, or ""
      */
@@ -205,9 +210,18 @@ public class GoodsNameQueries {
                         .andIf(!product.isEmpty(), "p.id = ?", Sql.ascii(product)));
     }
 
-    /** The condition for products {@code p} with this text in name or GTIN. */
+    /** The condition for products {@code p} with each word of this text in name, SKU or GTIN, or with the GTIN of this scan. */
     public static Sql named(String text) {
-        return Sql.of("(p.name LIKE ? OR p.gtin LIKE ?)", Sql.containing(text), Sql.containing(Sql.ascii(text)));
+        WordSearch words = WordSearch.of(text);
+        return Sql.of(
+                "(? OR p.gtin = ?)",
+                words.each(word -> Sql.of(
+                        "p.name LIKE ? OR p.sku LIKE ? OR ? AND p.gtin LIKE ?",
+                        Sql.containing(word),
+                        Sql.containing(word),
+                        words.words().size() == 1 || word.length() >= GTIN_WORD_DIGITS_MIN,
+                        Sql.containing(Sql.ascii(word)))),
+                ScannedLabelText.ofProduct(text).gtin());
     }
 
     /** The groups of goods that it follows, as the table {@code h} with the columns of {@link GoodsSumQueries#followedBy}. */

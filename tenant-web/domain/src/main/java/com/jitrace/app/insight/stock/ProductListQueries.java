@@ -73,12 +73,7 @@ public class ProductListQueries {
         Sql source = Sql.of(
                 "product p ? WHERE ?",
                 sortedSums(query.sort()),
-                Sql.of("p.withdrawn = 0")
-                        .andIf(
-                                !text.isEmpty(),
-                                "? OR p.sku LIKE ?",
-                                GoodsNameQueries.named(text),
-                                Sql.containing(text)));
+                Sql.of("p.withdrawn = 0").andIf(!text.isEmpty(), "?", GoodsNameQueries.named(text)));
 
         SqlList list = new SqlList("p.id", source, "p.name, p.id")
                 .sortable("product", "p.name")

@@ -43,7 +43,7 @@ public class SearchResource {
             operationId = "search",
             summary = "Search by one text",
             description =
-                    "Finds items, units, batches, lots, products, partners and reports, up to five of a kind. A part of a code finds its batch, never a whole code.")
+                    "Finds items, units, batches, lots, heats, products, partners and reports, up to five of a kind. Each word must occur, in any order. A part of a code finds its batch, never a whole code.")
     public List<SearchHit> find(
             @Parameter(description = "At least two characters") @QueryParam("q") @DefaultValue("") String text) {
         return searchQueries.find(text).stream()
