@@ -1,13 +1,26 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.goods.despatch.DespatchNumberQueries;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.SupplierCodeBatchRepository;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.JourneyGrouper;
+import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.hibernate.Session;
 
-/** Books accepted parts on the open orders of their sender or their maker, the one that is due first before the others; in the caller's transaction. */
+/**
+ * Books accepted parts on the open orders of their sender or their maker, in the caller's transaction. Parts whose shipment names one of that
+ * supplier's orders count only for it; the others for the one that is due first.
+ */
 @Dependent
 public class PartOrderDeliveryRepository {
     /** The condition that the row {@code p} of {@code receiving_part} is a part that is in. */
@@ -24,32 +37,48 @@ public class PartOrderDeliveryRepository {
           AND o.product_id IN (SELECT product_id FROM receiving_part WHERE ? AND o.party_id IN (?))
             ORDER BY o.due_day, o.id""";
 
-    private record Open(long id, String party, String product, int missing) {}
+    private static final String BOOKING = """
+        UPDATE receiving_part SET order_id = ? WHERE ? AND state = 'IN' AND order_id = 0 AND ? IN (?) AND product_id = ?
+          AND NOT EXISTS (SELECT 1 FROM part_order n WHERE n.party_id = ? AND n.product_id = ? AND n.id <> ? AND n.number = ?)
+        ORDER BY EXISTS (SELECT 1 FROM part_order n WHERE n.id = ? AND n.number = ?) DESC, ref, item_index LIMIT ?""";
+
+    private record Open(long id, String partyId, String productId, int missing) {}
+
+    private record Part(String ref, int itemIndex) {}
 
     private final Session session;
+    private final JourneyGrouper journeyGrouper;
+    private final DespatchNumberQueries despatchNumberQueries;
 
     @Inject
-    PartOrderDeliveryRepository(Session session) {
+    PartOrderDeliveryRepository(
+            Session session, JourneyGrouper journeyGrouper, DespatchNumberQueries despatchNumberQueries) {
+        this.journeyGrouper = journeyGrouper;
+        this.despatchNumberQueries = despatchNumberQueries;
         this.session = session;
     }
 
     void book(Sql parts) {
-        for (Open order : Sql.of(OPEN, IS_IN, parts, SUPPLIERS)
-                .list(
-                        session,
-                        row -> new Open(
-                                row.getLong("id"),
-                                row.getString("party_id"),
-                                row.getString("product_id"),
-                                row.getInt("missing")))) {
+        List<Open> open = Sql.of(OPEN, IS_IN, parts, SUPPLIERS).list(session, Open.class);
+        if (open.isEmpty()) {
+            return;
+        }
+        Sql named = namedOrder(parts);
+        for (Open order : open) {
             if (order.missing() > 0) {
                 Sql.of(
-                                "UPDATE receiving_part SET order_id = ? WHERE ? AND state = 'IN' AND order_id = 0 AND ? IN (?) AND product_id = ? ORDER BY ref, item_index LIMIT ?",
+                                BOOKING,
                                 order.id(),
                                 parts,
-                                order.party(),
+                                order.partyId(),
                                 SUPPLIERS,
-                                order.product(),
+                                order.productId(),
+                                order.partyId(),
+                                order.productId(),
+                                order.id(),
+                                named,
+                                order.id(),
+                                named,
                                 order.missing())
                         .execute(session);
             } else {
@@ -57,6 +86,34 @@ public class PartOrderDeliveryRepository {
                         .execute(session);
             }
         }
+    }
+
+    /** An expression for the order number in the papers of the shipment that brought a row of {@code receiving_part}, or NULL. */
+    private Sql namedOrder(Sql parts) {
+        Map<String, BitSet> items = new HashMap<>();
+        Sql.of("SELECT ref, item_index FROM receiving_part WHERE ? AND order_id = 0", parts)
+                .list(session, Part.class)
+                .forEach(part ->
+                        items.computeIfAbsent(part.ref(), ref -> new BitSet()).set(part.itemIndex()));
+        Map<String, String> byEntry = new HashMap<>();
+        List<Sql> cases = new ArrayList<>();
+        for (BatchItems some : ItemSet.of(items).items()) {
+            for (JourneyGrouper.SharedJourney journey :
+                    journeyGrouper.of(some.batch(), ItemStateRun.Span.of(some), Set.of())) {
+                journey.events().reversed().stream()
+                        .filter(step -> step.act().equals("ship") && !step.isToItself())
+                        .findFirst()
+                        .map(step -> byEntry.computeIfAbsent(step.entry(), despatchNumberQueries::orderOf))
+                        .filter(number -> !number.isEmpty())
+                        .ifPresent(number -> cases.add(Sql.of(
+                                "WHEN receiving_part.ref = ? AND receiving_part.item_index BETWEEN ? AND ? THEN ?",
+                                some.batch(),
+                                journey.run().first(),
+                                journey.run().last(),
+                                number)));
+            }
+        }
+        return cases.isEmpty() ? Sql.of("NULL") : Sql.of("(CASE ? END)", Sql.joined(" ", cases));
     }
 
     /** Opens the orders of parts again that leave the stock. */

@@ -68,6 +68,38 @@ class PurchasingIT {
     }
 
     @Test
+    void partsCountForTheOrderThatTheirShipmentNames() {
+        TestSupply shafts = TestSupply.drawn(BRAND, MAKER, 4);
+        Batch pieces = shafts.parts();
+        Body order = Body.of("party", MAKER.party).and("product", pieces.product());
+        BRAND.user
+                .post(
+                        "part-orders",
+                        order.and("number", "EARLY").and("pieces", 3).and("due", inDays(5)))
+                .expect(201);
+        BRAND.user
+                .post(
+                        "part-orders",
+                        order.and("number", "LATE").and("pieces", 1).and("due", inDays(20)))
+                .expect(201);
+        TestGate gate = TestGate.open(BRAND, pieces.product());
+        List<String> numbers = List.of("late", "LATE", "the supplier's own number");
+
+        for (int index = 0; index < 4; index++) {
+            shafts.register(index, "10");
+            Body piece = pieces.items(index, index);
+            MAKER.delivers(index < 3 ? piece.and("advice", Body.of("order", numbers.get(index))) : piece);
+            TestGate.assertDecision(gate.scan(pieces.code(index)), "ACCEPT");
+        }
+
+        assertThat(BRAND.user.list("part-orders"))
+                .filteredOn(row -> row.getString("product").equals(pieces.product()))
+                .extracting(row -> row.getString("number") + " " + row.getInt("delivered"))
+                .as("the second piece is more than its order asked for, and closes no other")
+                .containsExactlyInAnyOrder("LATE 1", "EARLY 2");
+    }
+
+    @Test
     void aCaseIsOpenedAndItsBadPartGoesBack() {
         supply.register(0, "10");
         supply.register(1, "10.5");
