@@ -11,6 +11,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -79,7 +80,7 @@ public class CodeLookup {
         labels.forEach((text, label) -> Code.read(label.serial()).ifPresent(code -> codes.put(text, code)));
         Map<Code, IssuedItem> issued = locate(codes.values());
         Map<String, SerialIndex.OtherItems> others = new HashMap<>();
-        Map<String, SerialIndex.AdoptedItem> mayBeLinked = new HashMap<>();
+        Map<String, IssuedItem> mayBeLinked = new HashMap<>();
         Map<String, PrintedSerial> printed = new HashMap<>();
         labels.forEach((text, label) -> {
             IssuedItem item = issued.get(codes.get(text));
@@ -92,7 +93,7 @@ public class CodeLookup {
                             new PrintedSerial(item.gtin().value(), item.code().value()));
                 }
                 if (other.carriers()) {
-                    mayBeLinked.put(text, indexed(item));
+                    mayBeLinked.put(text, item);
                 }
             } else if (label.sscc().isEmpty()) {
                 ScannedLabelText.printed(text).ifPresent(serial -> printed.put(text, serial));
@@ -111,33 +112,45 @@ public class CodeLookup {
         });
         found.putAll(serials.find(self, Set.copyOf(tidied.values())));
         printed.putAll(tidied);
-        Map<String, SerialIndex.AdoptedItem> items = new HashMap<>(mayBeLinked);
+        Map<String, Optional<BatchCache.Batch>> byRef = new HashMap<>();
         printed.forEach((text, serial) -> Optional.ofNullable(found.get(serial))
                 .filter(item ->
                         !meansOriginal(self, issued.get(codes.get(text)), item) || serials.isComingTo(self, item))
-                .ifPresent(item -> items.put(text, item)));
-        codes.putAll(codesOfCarriers(items));
+                .ifPresent(item -> {
+                    Optional<BatchCache.Batch> batch = byRef.computeIfAbsent(item.ref(), this::batch);
+                    ItemCodeAccessService.ofShownSerial(batch, item).ifPresent(code -> {
+                        codes.put(text, code);
+                        mayBeLinked.put(text, batch.orElseThrow().facts().item(code, item.index()));
+                    });
+                }));
+        codes.putAll(codesOfCarriers(mayBeLinked));
         return codes;
     }
 
-    /** The codes of these items, or of those that carry their labels. */
-    private Map<String, Code> codesOfCarriers(Map<String, SerialIndex.AdoptedItem> items) {
-        Map<SerialIndex.AdoptedItem, SerialIndex.AdoptedItem> carriers = serials.carriers(items.values());
-        Map<String, Optional<BatchCache.Batch>> byRef = new HashMap<>();
+    /** For those of these texts whose labels are on other items, the codes of those. */
+    private Map<String, Code> codesOfCarriers(Map<String, IssuedItem> items) {
         Map<String, Code> codes = new HashMap<>();
-        items.forEach((text, named) -> {
-            SerialIndex.AdoptedItem item = carriers.getOrDefault(named, named);
-            ItemCodeAccessService.ofShownSerial(byRef.computeIfAbsent(item.ref(), this::batch), item)
-                    .ifPresent(code -> codes.put(text, code));
-        });
+        for (List<Map.Entry<String, IssuedItem>> ofBatch : items.entrySet().stream()
+                .collect(Collectors.groupingBy(named -> named.getValue().ref()))
+                .values()) {
+            BitSet indexes = new BitSet();
+            ofBatch.forEach(named -> indexes.set(named.getValue().index()));
+            IssuedItem any = ofBatch.getFirst().getValue();
+            Map<Integer, SerialIndex.AdoptedItem> carriers = serials.carriers(any.brand(), any.ref(), indexes);
+            Map<String, Optional<BatchCache.Batch>> byRef = new HashMap<>();
+            ofBatch.forEach(named -> Optional.ofNullable(
+                            carriers.get(named.getValue().index()))
+                    .flatMap(item ->
+                            ItemCodeAccessService.ofShownSerial(byRef.computeIfAbsent(item.ref(), this::batch), item))
+                    .ifPresent(code -> codes.put(named.getKey(), code)));
+        }
         return codes;
     }
 
     /** The code of the item on which a packing line has put this one's label. Call it outside transactions. */
     public Optional<Code> carrier(IssuedItem item) {
-        return serials.carriers(List.of(indexed(item))).values().stream()
-                .findFirst()
-                .flatMap(carrier -> ItemCodeAccessService.ofShownSerial(batch(carrier.ref()), carrier));
+        return codesOfCarriers(Map.of(item.code().value(), item)).values().stream()
+                .findFirst();
     }
 
     /** The link that stands for a cap maker's inner code, for whoever has shown that. Call it outside transactions. */
@@ -154,10 +167,6 @@ public class CodeLookup {
     private static Stream<PrintedSerial> innerForms(String typed) {
         return Stream.of(ScannedLabelText.printed(typed), ScannedLabelText.tidied(typed))
                 .flatMap(Optional::stream);
-    }
-
-    private static SerialIndex.AdoptedItem indexed(IssuedItem item) {
-        return new SerialIndex.AdoptedItem(item.brand(), item.ref(), item.index());
     }
 
     /** Those of these texts that name no item for this organisation, because they fit several. Call it outside transactions. */
@@ -293,7 +302,7 @@ public class CodeLookup {
                 || (batch.isAdopted()
                         && innerForms(typed)
                                 .flatMap(serial -> serials.findLinked(item.brand(), serial, LabelLink.HIDDEN).stream())
-                                .anyMatch(indexed(item)::equals));
+                                .anyMatch(found -> found.ref().equals(item.ref()) && found.index() == item.index()));
     }
 
     /** Opens the commitment of an item; in a transaction on its brand's database. */

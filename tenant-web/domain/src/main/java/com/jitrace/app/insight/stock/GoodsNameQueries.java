@@ -215,13 +215,21 @@ public class GoodsNameQueries {
         WordSearch words = WordSearch.of(text);
         return Sql.of(
                 "(? OR p.gtin = ?)",
-                words.each(word -> Sql.of(
-                        "p.name LIKE ? OR p.sku LIKE ? OR ? AND p.gtin LIKE ?",
-                        Sql.containing(word),
-                        Sql.containing(word),
-                        words.words().size() == 1 || word.length() >= GTIN_WORD_DIGITS_MIN,
-                        Sql.containing(Sql.ascii(word)))),
+                words.each(word -> hasWord(word, words.words().size() == 1)),
                 ScannedLabelText.ofProduct(text).gtin());
+    }
+
+    /** Beside other words, digits must begin a number: "tea 50" is not "Tea 250 g". */
+    private static Sql hasWord(String word, boolean alone) {
+        return Sql.of(
+                "? OR ? AND p.gtin LIKE ?",
+                Sql.of("(p.name LIKE ? OR p.sku LIKE ?)", Sql.containing(word), Sql.containing(word))
+                        .andIf(
+                                !alone && word.matches("[0-9]+"),
+                                "CONCAT(' ', p.name, ' ', p.sku) REGEXP ?",
+                                "[^0-9]" + word),
+                alone || word.length() >= GTIN_WORD_DIGITS_MIN,
+                Sql.containing(Sql.ascii(word)));
     }
 
     /** The groups of goods that it follows, as the table {@code h} with the columns of {@link GoodsSumQueries#followedBy}. */

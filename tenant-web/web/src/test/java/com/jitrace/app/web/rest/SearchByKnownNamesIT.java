@@ -58,6 +58,7 @@ class SearchByKnownNamesIT {
     @Test
     void eachWordMustOccurAndAShortNumberIsNoPartOfAGtin() {
         assertThat(found(BRAND.user, "stainless fan")).isEmpty();
+        assertThat(found(BRAND.user, "stainless 30")).isEmpty();
         assertThat(found(BRAND.user, "pump " + PUMPS.gtin().substring(1, 4))).isEmpty();
     }
 

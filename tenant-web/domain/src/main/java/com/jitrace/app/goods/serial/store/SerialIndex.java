@@ -22,7 +22,6 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -121,22 +120,12 @@ public class SerialIndex {
         return databases.readOnly(brand, () -> findLinked(brand, serial, LabelLink.HIDDEN));
     }
 
-    /** For those of these items whose codes were put on other items, the items that carry them. Call it outside transactions. */
-    public Map<AdoptedItem, AdoptedItem> carriers(Collection<AdoptedItem> items) {
-        Map<AdoptedItem, AdoptedItem> carriers = new HashMap<>();
-        for (List<AdoptedItem> ofBatch :
-                items.stream().collect(Collectors.groupingBy(AdoptedItem::ref)).values()) {
-            OrganisationId brand = ofBatch.getFirst().brand();
-            String ref = ofBatch.getFirst().ref();
-            BitSet indexes = new BitSet();
-            ofBatch.forEach(item -> indexes.set(item.index()));
-            databases
-                    .readOnly(brand, () -> linkedCodeRepository.among(ref, indexes))
-                    .forEach(code -> carriers.put(
-                            new AdoptedItem(brand, ref, code.itemIndex()),
-                            new AdoptedItem(brand, code.toRef(), code.toIndex())));
-        }
-        return carriers;
+    /** For those of these items of a batch whose codes were put on other items, the items that carry them. Call it outside transactions. */
+    public Map<Integer, AdoptedItem> carriers(OrganisationId brand, String ref, BitSet items) {
+        return databases.readOnly(brand, () -> linkedCodeRepository.among(ref, items)).stream()
+                .collect(Collectors.toMap(
+                        LinkedCodeRepository.LinkedCode::itemIndex,
+                        code -> new AdoptedItem(brand, code.toRef(), code.toIndex())));
     }
 
     /** For an organisation, among the serials of its brands. One that is {@link #ambiguous} is left out. Call it outside transactions. */

@@ -152,7 +152,7 @@ public class SerialAdoptionsResource {
     @Operation(
             operationId = "importSerials",
             summary = "Adopt serials from CSV or XLSX",
-            description = "The columns are serial, gtin and hidden code, which has a cap maker's inner codes.")
+            description = "The columns are serial, gtin and hidden code, which has a cap maker's own.")
     @APIResponseSchema(value = ListChangeResponse.class, responseCode = "200")
     public Response take(@BeanParam SerialParameters said, @BeanParam ImportColumnParameters columns, byte[] file) {
         return ListChangeResponse.of(
