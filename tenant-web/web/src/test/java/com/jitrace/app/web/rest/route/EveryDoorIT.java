@@ -210,11 +210,12 @@ class EveryDoorIT {
     }
 
     @Test
-    void aDealersSaleOfLastMonthKeepsItsDayInEpcis() {
+    void aDealersSaleOfLastWeekKeepsItsDayInEpcis() {
         String dealer = silentDealer("Slow dealer");
         Batch lamp = BRAND.released(BRAND.product("Lamp"), 1);
         BRAND.admin.record("shipments", lamp.all().and("to", dealer));
-        LocalDate day = LocalDate.now(APPLICATION.clock()).minusDays(30);
+        APPLICATION.clock().move(Duration.ofDays(7));
+        LocalDate day = LocalDate.now(APPLICATION.clock()).minusDays(6);
         Body sale = new StoryStep(Kind.PARTNER_SALE, lamp, lamp.codes(), "", Map.of(), dealer)
                 .event(day.atTime(12, 0).toInstant(ZoneOffset.UTC));
 
