@@ -38,7 +38,8 @@ final class CasesWalk {
         IntStream.range(0, DIVERTED).forEach(index -> office.check(goods.link(index) + "?region=IT-25"));
         assertThat(page.locator("[data-testid=alert][data-kind=DIVERSION]"))
                 .containsText("10 items of " + site.partnerName() + " were checked in Lombard", BrandOffice.SOON);
-        assertThat(page.getByTestId("figure-diverted")).containsText("Items outside their territory: 10", BrandOffice.SOON);
+        assertThat(page.getByTestId("figure-diverted"))
+                .containsText("Items outside their territory: 10", BrandOffice.SOON);
         assertThat(page.getByTestId("worst-dealer").first()).hasText(site.partnerName());
         brand.click("all-alerts");
         assertThat(page.locator("main"))

@@ -1,15 +1,16 @@
 package com.jitrace.app.pdf;
-import org.apache.pdfbox.pdmodel.documentinterchange.logicalstructure.PDStructureElement;
-import java.math.RoundingMode;
+
 import java.awt.Color;
-import java.text.NumberFormat;
-import java.math.MathContext;
-import java.util.Locale;
-import java.util.List;
-import java.util.stream.IntStream;
 import java.io.IOException;
-import java.util.stream.Collectors;
 import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.text.NumberFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.pdfbox.pdmodel.documentinterchange.logicalstructure.PDStructureElement;
 
 /** Draws up to three series as groups of bars, with a scale and a legend. An amount below zero has no bar. */
 public record PdfBarChart(List<String> labels, List<Series> series, Locale locale) {
@@ -26,7 +27,8 @@ public record PdfBarChart(List<String> labels, List<Series> series, Locale local
     String description() {
         return series.stream()
                 .map(one -> IntStream.range(0, labels.size())
-                        .mapToObj(index -> labels.get(index) + " " + one.amounts().get(index))
+                        .mapToObj(
+                                index -> labels.get(index) + " " + one.amounts().get(index))
                         .collect(Collectors.joining(", ", one.title() + ": ", ".")))
                 .collect(Collectors.joining(" "));
     }
@@ -54,7 +56,11 @@ public record PdfBarChart(List<String> labels, List<Series> series, Locale local
                 pages.box(left + (one + 0.5f) * barWidth, barWidth, height, COLOURS.get(one));
             }
             pages.moveTo(base - 2);
-            pages.line(labels.get(group), left + (groupWidth - fonts.width(labels.get(group), TEXT.size())) / 2, TEXT, figure);
+            pages.line(
+                    labels.get(group),
+                    left + (groupWidth - fonts.width(labels.get(group), TEXT.size())) / 2,
+                    TEXT,
+                    figure);
         }
         pages.down(TEXT.leading() + KEY / 2);
         legend(pages, fonts, figure);
@@ -75,7 +81,10 @@ public record PdfBarChart(List<String> labels, List<Series> series, Locale local
 
     /** The smallest number with one significant digit with which the scale reaches the largest amount. */
     private long step() {
-        long least = Math.max(1, Math.ceilDiv(series.stream().flatMap(one -> one.amounts().stream()).reduce(0L, Math::max), STEPS));
+        long least = Math.max(
+                1,
+                Math.ceilDiv(
+                        series.stream().flatMap(one -> one.amounts().stream()).reduce(0L, Math::max), STEPS));
         return new BigDecimal(least).round(new MathContext(1, RoundingMode.UP)).longValue();
     }
 }

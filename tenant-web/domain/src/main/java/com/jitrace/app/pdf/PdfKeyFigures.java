@@ -1,8 +1,9 @@
 package com.jitrace.app.pdf;
-import org.apache.pdfbox.pdmodel.documentinterchange.logicalstructure.PDStructureElement;
+
 import java.awt.Color;
-import java.util.List;
 import java.io.IOException;
+import java.util.List;
+import org.apache.pdfbox.pdmodel.documentinterchange.logicalstructure.PDStructureElement;
 
 /** Draws a few large figures beside each other, each between its title and a remark. */
 public record PdfKeyFigures(List<Figure> figures) {
@@ -23,11 +24,16 @@ public record PdfKeyFigures(List<Figure> figures) {
             pages.moveTo(top);
             pages.box(x, width, HEIGHT, GROUND);
             pages.down(PADDING);
-            pages.line(lines.of(figure.title(), inner, PdfTextStyle.SMALL.size()).getFirst(), x + PADDING, PdfTextStyle.SMALL, part);
+            pages.line(
+                    lines.of(figure.title(), inner, PdfTextStyle.SMALL.size()).getFirst(),
+                    x + PADDING,
+                    PdfTextStyle.SMALL,
+                    part);
             pages.down(PdfTextStyle.SMALL.leading());
             PdfTextStyle large = PdfTextStyle.TITLE;
             float size = large.size() * Math.min(1, inner / Math.max(1, fonts.width(figure.figure(), large.size())));
-            pages.line(figure.figure(), x + PADDING, new PdfTextStyle(size, large.leading(), true, large.colour()), part);
+            pages.line(
+                    figure.figure(), x + PADDING, new PdfTextStyle(size, large.leading(), true, large.colour()), part);
             pages.down(large.leading());
             for (String line : lines.of(figure.remark(), inner, PdfTextStyle.SMALL.size())) {
                 pages.line(line, x + PADDING, PdfTextStyle.SMALL, part);

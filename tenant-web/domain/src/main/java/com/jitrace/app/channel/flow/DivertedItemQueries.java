@@ -8,21 +8,16 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.Duration;
-import java.time.LocalDate;
-import java.time.YearMonth;
 import java.util.List;
 import org.hibernate.Session;
 
 /**
  * Says which items count as diverted, in the caller's transaction on the brand's database: those that were checked or sold outside the territory of a
- * partner that is suspected of diversion. The presents of other partners' buyers do not count. Each source has one voice, as in the ranking.
+ * partner that is suspected of diversion. The presents of other partners' buyers do not count.
  */
 @Dependent
 public class DivertedItemQueries {
     private static final int SUSPECTED_FROM_TRIPS_ABROAD = 2;
-
-    /** @param month in UTC, of the items' first sighting in the period */
-    public record DivertedItems(String party, String productId, YearMonth month, long items) {}
 
     private final Session session;
 
@@ -31,35 +26,24 @@ public class DivertedItemQueries {
         this.session = session;
     }
 
-    /** By partner, product and month, for the days from {@code first} to {@code last} (UTC). */
-    public List<DivertedItems> byMonth(LocalDate first, LocalDate last) {
-        Sql outside = Sql.of(
-                "concern = ? AND epoch_day BETWEEN ? AND ?",
-                CheckConcern.OUTSIDE.name(),
-                first.toEpochDay(),
-                last.toEpochDay());
+    /**
+     * The rows {@code ref, holder, product_id, first_day, place} of the diverted items, each with the day (UTC) and region of its first sighting outside.
+     * Suspicion rests on the year up to this day, so that a month has the same figure alone and in a chart.
+     */
+    public Sql items(long lastDay) {
+        long firstDay = lastDay - ChannelMapFilter.DAYS_MAX + 1;
         List<String> suspects = Sql.of(
-                        "SELECT holder FROM item_sighting FORCE INDEX (item_sighting_city) WHERE ? GROUP BY holder HAVING ?",
-                        outside,
-                        isSuspected(session, first.toEpochDay()))
+                        "SELECT holder FROM item_sighting FORCE INDEX (item_sighting_city) WHERE concern = ? AND epoch_day BETWEEN ? AND ? GROUP BY holder HAVING ?",
+                        CheckConcern.OUTSIDE.name(),
+                        firstDay,
+                        lastDay,
+                        isSuspected(session, firstDay))
                 .texts(session);
         return Sql.of(
-                        "SELECT holder, product_id, LEFT(FROM_DAYS(epoch_day + TO_DAYS('1970-01-01')), 7) AS sighted_in, "
-                                + CheckSightingRepository.VOICES
-                                + " AS items FROM item_sighting s WHERE ? AND holder IN (?)"
-                                + " AND NOT EXISTS (SELECT 1 FROM item_sighting e WHERE e.ref = s.ref AND e.item_index = s.item_index"
-                                + " AND e.holder = s.holder AND e.concern = s.concern AND e.epoch_day >= ? AND e.epoch_day < s.epoch_day)"
-                                + " GROUP BY 1, 2, 3 ORDER BY 3, 1, 2",
-                        outside,
-                        suspects,
-                        first.toEpochDay())
-                .list(
-                        session,
-                        row -> new DivertedItems(
-                                row.getString("holder"),
-                                row.getString("product_id"),
-                                YearMonth.parse(row.getString("sighted_in")),
-                                row.getLong("items")));
+                "SELECT ref, holder, product_id, MIN(epoch_day) AS first_day, SUBSTRING(MIN(CONCAT(epoch_day + 1000000, place)), 8) AS place FROM item_sighting"
+                        + " WHERE concern = ? AND holder IN (?) GROUP BY ref, item_index, holder, product_id",
+                CheckConcern.OUTSIDE.name(),
+                suspects);
     }
 
     /**

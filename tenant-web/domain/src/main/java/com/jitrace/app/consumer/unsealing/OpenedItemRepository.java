@@ -1,11 +1,11 @@
 package com.jitrace.app.consumer.unsealing;
 
-import java.util.Map;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.hibernate.Session;
 
@@ -79,6 +79,10 @@ public class OpenedItemRepository {
      * @param end the first millisecond after the period
      */
     public Map<String, Long> countsByArea(long start, long end) {
-        return Sql.of("SELECT area, COUNT(*) FROM unsealing WHERE opened_at >= ? AND opened_at < ? AND NOT withdrawn GROUP BY area", start, end).sums(session);
+        return Sql.of(
+                        "SELECT area, COUNT(*) FROM unsealing WHERE opened_at >= ? AND opened_at < ? AND NOT withdrawn GROUP BY area",
+                        start,
+                        end)
+                .sums(session);
     }
 }

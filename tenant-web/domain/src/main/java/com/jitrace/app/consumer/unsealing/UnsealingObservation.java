@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.unsealing;
 
-import com.jitrace.app.sync.readmodel.OpenedItem;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
+import com.jitrace.app.sync.readmodel.OpenedItem;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;

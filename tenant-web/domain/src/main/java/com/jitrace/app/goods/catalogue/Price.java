@@ -1,9 +1,10 @@
 package com.jitrace.app.goods.catalogue;
-import java.util.Optional;
-import java.util.Currency;
-import java.text.NumberFormat;
-import java.util.Locale;
+
 import java.math.BigDecimal;
+import java.text.NumberFormat;
+import java.util.Currency;
+import java.util.Locale;
+import java.util.Optional;
 
 /** An amount of money in a brand's reports. It is never published. */
 public record Price(BigDecimal amount, Currency currency) {
@@ -17,11 +18,15 @@ public record Price(BigDecimal amount, Currency currency) {
 
     /** Empty unless it is an ISO 4217 code, in any case. */
     public static Optional<Currency> currency(String code) {
-        return Currency.getAvailableCurrencies().stream().filter(one -> one.getCurrencyCode().equalsIgnoreCase(code.strip())).findFirst();
+        return Currency.getAvailableCurrencies().stream()
+                .filter(one -> one.getCurrencyCode().equalsIgnoreCase(code.strip()))
+                .findFirst();
     }
 
     boolean isValidForAnItem() {
-        return amount.signum() > 0 && amount.compareTo(AMOUNT_MAX) <= 0 && amount.stripTrailingZeros().scale() <= DECIMALS;
+        return amount.signum() > 0
+                && amount.compareTo(AMOUNT_MAX) <= 0
+                && amount.stripTrailingZeros().scale() <= DECIMALS;
     }
 
     long hundredths() {

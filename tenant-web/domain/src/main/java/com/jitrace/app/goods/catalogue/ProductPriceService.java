@@ -1,12 +1,13 @@
 package com.jitrace.app.goods.catalogue;
-import java.util.Currency;
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+
+import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import java.util.Optional;
-import jakarta.inject.Inject;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import jakarta.enterprise.context.ApplicationScoped;
-import com.jitrace.app.organisation.account.Allowed;
+import jakarta.inject.Inject;
+import java.util.Currency;
+import java.util.Optional;
 
 /** Keeps the prices by which the signed-in brand's reports value its goods. All have one currency, so that they can be added. */
 @ApplicationScoped
@@ -40,7 +41,8 @@ public class ProductPriceService {
             return Optional.of(FieldFault.of("amount", "price.bad-amount", Price.AMOUNT_MAX));
         }
         return unitOfWork.inTransaction(() -> {
-            Optional<FieldFault> fault = price.flatMap(one -> productRepository.currency(productId).filter(others -> !others.equals(one.currency())))
+            Optional<FieldFault> fault = price.flatMap(one ->
+                            productRepository.currency(productId).filter(others -> !others.equals(one.currency())))
                     .map(others -> FieldFault.of("currency", "price.other-currency", others.getCurrencyCode()));
             if (fault.isEmpty()) {
                 productRepository.setPrice(productId, price);

@@ -1,6 +1,5 @@
 package com.jitrace.app.goods.catalogue;
 
-import java.util.Currency;
 import com.jitrace.app.extension.BrandOwnRulePack;
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.organisation.feature.FeatureUsageProbe;
@@ -11,6 +10,7 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.util.Collection;
+import java.util.Currency;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,18 +72,27 @@ public class ProductRepository {
     }
 
     Optional<Price> price(String productId) {
-        return Sql.of("SELECT price_hundredths, currency FROM product WHERE id = ? AND price_hundredths IS NOT NULL", Sql.ascii(productId))
-                .first(session, row -> new Price(Price.ofHundredths(row.getLong("price_hundredths")), Currency.getInstance(row.getString("currency"))));
+        return Sql.of(
+                        "SELECT price_hundredths, currency FROM product WHERE id = ? AND price_hundredths IS NOT NULL",
+                        Sql.ascii(productId))
+                .first(
+                        session,
+                        row -> new Price(
+                                Price.ofHundredths(row.getLong("price_hundredths")),
+                                Currency.getInstance(row.getString("currency"))));
     }
 
     /** The one currency of the prices of all products but this one. */
     public Optional<Currency> currency(String exceptProductId) {
-        return Sql.of("SELECT currency FROM product WHERE price_hundredths IS NOT NULL AND id <> ? LIMIT 1", Sql.ascii(exceptProductId))
+        return Sql.of(
+                        "SELECT currency FROM product WHERE price_hundredths IS NOT NULL AND id <> ? LIMIT 1",
+                        Sql.ascii(exceptProductId))
                 .first(session, row -> Currency.getInstance(row.getString("currency")));
     }
 
     void setPrice(String productId, Optional<Price> price) {
-        Sql.of("UPDATE product SET price_hundredths = NULLIF(?, 0), currency = ? WHERE id = ?",
+        Sql.of(
+                        "UPDATE product SET price_hundredths = NULLIF(?, 0), currency = ? WHERE id = ?",
                         price.map(Price::hundredths).orElse(0L),
                         price.map(known -> known.currency().getCurrencyCode()).orElse(""),
                         productId)

@@ -1,12 +1,12 @@
 package com.jitrace.app.insight.monthly;
 
-import com.jitrace.app.consumer.unsealing.OpenedItemRepository;
 import com.jitrace.app.channel.flow.ChannelMapFilter;
 import com.jitrace.app.channel.flow.FilteredCheckTotalQueries;
 import com.jitrace.app.channel.flow.PartnerDiversionRank;
 import com.jitrace.app.channel.flow.PlaceCheckTotal;
 import com.jitrace.app.consumer.scananalysis.MonthlyCheckCount;
 import com.jitrace.app.consumer.scananalysis.MonthlyCheckQueries;
+import com.jitrace.app.consumer.unsealing.OpenedItemRepository;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
@@ -39,15 +39,16 @@ record MonthChannelReader(
                 new ChannelMapFilter(month.lengthOfMonth(), "", "", ""),
                 month.atEndOfMonth().toEpochDay());
         Map<String, PlaceScans> regions = sums(scanAnalysisQueries.byRegion(month), channels.places());
-        Map<String, Long> opened = openedItemRepository.countsByArea(MonthlyReportReader.start(month, zone), MonthlyReportReader.start(month.plusMonths(1), zone));
-        opened.forEach(
-                (area, items) -> regions.merge(AreaHierarchy.region(area), PlaceScans.ofOpened(items), PlaceScans::plus));
+        Map<String, Long> opened = openedItemRepository.countsByArea(
+                MonthlyReportReader.start(month, zone), MonthlyReportReader.start(month.plusMonths(1), zone));
+        opened.forEach((area, items) ->
+                regions.merge(AreaHierarchy.region(area), PlaceScans.ofOpened(items), PlaceScans::plus));
         regions.keySet().removeIf(place -> !Regions.known(place));
         Map<String, PlaceScans> cities = sums(scanAnalysisQueries.byCity(month), channels.cities());
         opened.keySet().stream()
                 .filter(AdministrativeDivisions::known)
-                .forEach(
-                        city -> cities.merge(city, PlaceScans.ofOpened(opened.getOrDefault(city, 0L)), PlaceScans::plus));
+                .forEach(city ->
+                        cities.merge(city, PlaceScans.ofOpened(opened.getOrDefault(city, 0L)), PlaceScans::plus));
         regions.keySet().stream()
                 .filter(AdministrativeDivisions::isCity)
                 .forEach(city -> cities.put(city, regions.get(city)));

@@ -1,18 +1,18 @@
 package com.jitrace.app.insight.monthly;
 
-import com.jitrace.app.pdf.PdfKeyFigures;
-import com.jitrace.app.pdf.PdfBarChart;
-import java.text.NumberFormat;
-import com.jitrace.app.insight.numbers.BusinessSummary;
 import com.jitrace.app.insight.monthly.MonthlyReport.Diversion;
 import com.jitrace.app.insight.monthly.MonthlyReport.Line;
 import com.jitrace.app.insight.monthly.MonthlyReport.PartnerTrade;
 import com.jitrace.app.insight.monthly.MonthlyReport.PlaceScans;
 import com.jitrace.app.insight.monthly.MonthlyReport.Scans;
+import com.jitrace.app.insight.numbers.BusinessSummary;
+import com.jitrace.app.pdf.PdfBarChart;
 import com.jitrace.app.pdf.PdfDocument;
+import com.jitrace.app.pdf.PdfKeyFigures;
 import com.jitrace.app.pdf.PdfMetadata;
 import com.jitrace.app.text.MinuteFormat;
 import com.jitrace.app.text.Texts;
+import java.text.NumberFormat;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +66,9 @@ public record MonthlyPdf(MonthlyReport report, Texts text) {
         paper.heading(year.chartTitle(text));
         paper.chart(new PdfBarChart(
                 year.monthNames(text),
-                year.series(text).stream().map(series -> new PdfBarChart.Series(series.title(), series.amounts())).toList(),
+                year.series(text).stream()
+                        .map(series -> new PdfBarChart.Series(series.title(), series.amounts()))
+                        .toList(),
                 text.language().locale()));
         dealers(paper, "summary.best", year.best());
         dealers(paper, "summary.worst", year.worst());
@@ -80,9 +82,21 @@ public record MonthlyPdf(MonthlyReport report, Texts text) {
         paper.heading(text.say(title));
         paper.tableOfLines(
                 FIVE_COLUMN_SHARES,
-                Stream.of("monthly.partner", "measure.net-shipped", "stage.sold", "measure.sold-rate", "measure.diverted").map(text::say).toList(),
+                Stream.of(
+                                "monthly.partner",
+                                "measure.net-shipped",
+                                "stage.sold",
+                                "measure.sold-rate",
+                                "measure.diverted")
+                        .map(text::say)
+                        .toList(),
                 dealers.stream()
-                        .map(dealer -> List.of(dealer.name(), number.format(dealer.measures().netShipped()), number.format(dealer.measures().sold()), dealer.measures().soldRate().written(text), number.format(dealer.measures().diverted())))
+                        .map(dealer -> List.of(
+                                dealer.name(),
+                                number.format(dealer.measures().netShipped()),
+                                number.format(dealer.measures().sold()),
+                                dealer.measures().soldRate().written(text),
+                                number.format(dealer.measures().diverted())))
                         .toList());
     }
 
@@ -155,7 +169,8 @@ public record MonthlyPdf(MonthlyReport report, Texts text) {
             paper.note(text.say("monthly.nothing"));
         } else {
             paper.tableOfLines(
-columns.size() == COLUMN_SHARES.size() ? COLUMN_SHARES : FIVE_COLUMN_SHARES, header(columns),
+                    columns.size() == COLUMN_SHARES.size() ? COLUMN_SHARES : FIVE_COLUMN_SHARES,
+                    header(columns),
                     lines.stream().limit(LINES_MAX).map(cells).toList());
         }
     }
@@ -165,13 +180,18 @@ columns.size() == COLUMN_SHARES.size() ? COLUMN_SHARES : FIVE_COLUMN_SHARES, hea
                 line.name(),
                 both(line, Scans::checks),
                 both(line, Scans::items),
-                text.say("monthly.both", line.now().rate().written(text), line.before().rate().written(text)));
+                text.say(
+                        "monthly.both",
+                        line.now().rate().written(text),
+                        line.before().rate().written(text)));
     }
 
     private List<String> trade(Line<PartnerTrade> line) {
         return List.of(
                 line.name(),
-both(line, trade -> trade.measures().shipped()), both(line, trade -> trade.measures().returned()), both(line, trade -> trade.measures().sold()),
+                both(line, trade -> trade.measures().shipped()),
+                both(line, trade -> trade.measures().returned()),
+                both(line, trade -> trade.measures().sold()),
                 both(line, PartnerTrade::cases));
     }
 

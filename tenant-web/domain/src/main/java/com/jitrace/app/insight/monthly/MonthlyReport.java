@@ -1,14 +1,12 @@
 package com.jitrace.app.insight.monthly;
 
-import com.jitrace.app.insight.numbers.Rate;
-import com.jitrace.app.insight.numbers.Measures;
 import com.jitrace.app.insight.numbers.BusinessSummary;
+import com.jitrace.app.insight.numbers.Measures;
+import com.jitrace.app.insight.numbers.Rate;
 import com.jitrace.app.text.Texts;
-import java.text.NumberFormat;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A brand's month, worded in one language. Each list has its largest line first.
@@ -83,7 +81,8 @@ public record MonthlyReport(
         }
 
         PlaceScans plus(PlaceScans more) {
-            return new PlaceScans(checks + more.checks, items + more.items, outside + more.outside, opened + more.opened);
+            return new PlaceScans(
+                    checks + more.checks, items + more.items, outside + more.outside, opened + more.opened);
         }
     }
 

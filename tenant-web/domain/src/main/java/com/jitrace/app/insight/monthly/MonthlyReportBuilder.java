@@ -1,8 +1,5 @@
 package com.jitrace.app.insight.monthly;
 
-import com.jitrace.app.sync.projection.ReadModelRebuildRepository;
-import com.jitrace.app.insight.numbers.BusinessSummaryReader;
-import com.jitrace.app.insight.numbers.BusinessSummary;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertCounts;
 import com.jitrace.app.channel.casework.CaseDecision;
@@ -13,6 +10,8 @@ import com.jitrace.app.insight.monthly.MonthlyReport.Line;
 import com.jitrace.app.insight.monthly.MonthlyReport.PartnerTrade;
 import com.jitrace.app.insight.monthly.MonthlyReport.PlaceScans;
 import com.jitrace.app.insight.monthly.MonthlyReport.Scans;
+import com.jitrace.app.insight.numbers.BusinessSummary;
+import com.jitrace.app.insight.numbers.BusinessSummaryReader;
 import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.site.SiteFinder;
@@ -20,6 +19,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.ProjectionProgress;
+import com.jitrace.app.sync.projection.ReadModelRebuildRepository;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -40,7 +40,8 @@ class MonthlyReportBuilder {
     private static final Comparator<Scans> BY_CHECKS =
             Comparator.comparingLong(Scans::checks).thenComparingLong(Scans::supplied);
     private static final Comparator<PartnerTrade> BY_CASES = Comparator.comparingLong(PartnerTrade::cases)
-            .thenComparingLong(trade -> trade.measures().shipped()).thenComparingLong(trade -> trade.measures().sold());
+            .thenComparingLong(trade -> trade.measures().shipped())
+            .thenComparingLong(trade -> trade.measures().sold());
 
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
@@ -51,7 +52,7 @@ class MonthlyReportBuilder {
     private final MonthChannelReader.Factory monthChannelQueriesFactory;
     private final MonthlyReportReader monthlyReportReader;
     private final BusinessSummaryReader businessSummaryReader;
- private final ReadModelRebuildRepository readModelRebuildRepository;
+    private final ReadModelRebuildRepository readModelRebuildRepository;
     private final SiteFinder siteFinder;
     private final ProductRepository productRepository;
 
@@ -64,7 +65,9 @@ class MonthlyReportBuilder {
             ProjectionProgress progress,
             Clock clock,
             MonthChannelReader.Factory monthChannelQueriesFactory,
-            MonthlyReportReader monthlyReportReader, BusinessSummaryReader businessSummaryReader, ReadModelRebuildRepository readModelRebuildRepository,
+            MonthlyReportReader monthlyReportReader,
+            BusinessSummaryReader businessSummaryReader,
+            ReadModelRebuildRepository readModelRebuildRepository,
             SiteFinder siteFinder,
             ProductRepository productRepository) {
         this.databases = databases;
@@ -76,7 +79,7 @@ class MonthlyReportBuilder {
         this.monthChannelQueriesFactory = monthChannelQueriesFactory;
         this.monthlyReportReader = monthlyReportReader;
         this.businessSummaryReader = businessSummaryReader;
- this.readModelRebuildRepository = readModelRebuildRepository;
+        this.readModelRebuildRepository = readModelRebuildRepository;
         this.siteFinder = siteFinder;
         this.productRepository = productRepository;
     }
@@ -88,7 +91,8 @@ class MonthlyReportBuilder {
     /** False while the read model is being rebuilt. */
     boolean hasAllRecords(OrganisationId brand) {
         long due = progress.of(brand).dueHeight();
-        return databases.inTransaction(brand, () -> readModelQueries.cursor().height() >= due && !readModelRebuildRepository.isRequested());
+        return databases.inTransaction(
+                brand, () -> readModelQueries.cursor().height() >= due && !readModelRebuildRepository.isRequested());
     }
 
     MonthlyReport of(OrganisationId brand, YearMonth month, Texts text) {
@@ -114,7 +118,8 @@ class MonthlyReportBuilder {
                     name,
                     month,
                     zone,
-                    complete, year,
+                    complete,
+                    year,
                     new Line<>(name, now.total(), before.total()),
                     lines(countries, now.markets(), before.markets(), Scans.NONE, BY_CHECKS),
                     lines(productRepository.namesById(), now.products(), before.products(), Scans.NONE, BY_CHECKS),

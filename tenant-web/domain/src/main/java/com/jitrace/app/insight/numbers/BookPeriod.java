@@ -1,9 +1,10 @@
 package com.jitrace.app.insight.numbers;
-import java.time.ZoneId;
-import java.time.YearMonth;
-import java.time.LocalDate;
-import java.util.List;
+
 import com.jitrace.app.sync.readmodel.FlowAccount;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.util.List;
 
 /** Days in an organisation's own time zone, both included. */
 public record BookPeriod(LocalDate first, LocalDate last, ZoneId zone) {

@@ -1,11 +1,12 @@
 package com.jitrace.app.insight.numbers;
-import java.time.YearMonth;
-import java.util.function.UnaryOperator;
-import java.util.Set;
-import java.util.Optional;
-import java.time.LocalDate;
-import java.util.List;
+
 import com.jitrace.app.geo.AreaHierarchy;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * What is read from the book of stock and sales, and how it is summed up.
@@ -15,7 +16,12 @@ import com.jitrace.app.geo.AreaHierarchy;
  * @param parties the only ones that count, or empty for all
  */
 public record BookSelection(
-        List<String> ownParties, BookPeriod period, BookGrouping by, Goods goods, String place, Optional<Set<String>> parties) {
+        List<String> ownParties,
+        BookPeriod period,
+        BookGrouping by,
+        Goods goods,
+        String place,
+        Optional<Set<String>> parties) {
     /**
      * @param product its id, or "" for all
      * @param batches of that product, if it is another brand's
@@ -57,7 +63,9 @@ public record BookSelection(
             List<LocalDate> starts = period.starts(by);
             return number -> {
                 LocalDate day = starts.get(Integer.parseInt(number) - 1);
-                return by == BookGrouping.DAY ? day.toString() : YearMonth.from(day).toString();
+                return by == BookGrouping.DAY
+                        ? day.toString()
+                        : YearMonth.from(day).toString();
             };
         }
         return by.isPlace() ? this::nameOfPlace : UnaryOperator.identity();

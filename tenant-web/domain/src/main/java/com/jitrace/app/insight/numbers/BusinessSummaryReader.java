@@ -1,18 +1,19 @@
 package com.jitrace.app.insight.numbers;
-import java.time.YearMonth;
-import com.jitrace.app.organisation.site.SiteFinder;
-import com.jitrace.app.sync.projection.ReadModelRebuildRepository;
+
 import com.jitrace.app.goods.catalogue.ProductRepository;
-import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
-import java.util.Map;
-import java.util.List;
-import jakarta.inject.Inject;
+import com.jitrace.app.organisation.partner.PartnerLookup;
+import com.jitrace.app.organisation.site.SiteFinder;
 import com.jitrace.app.organisation.tenancy.Databases;
-import java.util.Comparator;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.projection.ReadModelRebuildRepository;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.YearMonth;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 
 /** Makes a {@link BusinessSummary}; the caller has checked the right to read it. */
 @ApplicationScoped
@@ -28,7 +29,14 @@ public class BusinessSummaryReader {
     private final ReadModelRebuildRepository readModelRebuildRepository;
 
     @Inject
-    BusinessSummaryReader(Databases databases, OrganisationDirectory organisationDirectory, PartnerLookup partnerLookup, StockAndSalesBook book, SiteFinder siteFinder, ProductRepository productRepository, ReadModelRebuildRepository readModelRebuildRepository) {
+    BusinessSummaryReader(
+            Databases databases,
+            OrganisationDirectory organisationDirectory,
+            PartnerLookup partnerLookup,
+            StockAndSalesBook book,
+            SiteFinder siteFinder,
+            ProductRepository productRepository,
+            ReadModelRebuildRepository readModelRebuildRepository) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.partnerLookup = partnerLookup;
@@ -44,10 +52,24 @@ public class BusinessSummaryReader {
         PartnerDirectory partners = partnerLookup.directory(brand);
         return databases.readOnly(brand, () -> {
             BookPeriod year = BookPeriod.ofMonths(BookPeriod.MONTHS_OF_A_YEAR, last, siteFinder.zone());
-            Map<String, Measures> months = book.read(BookSelection.ofBrand(party, year, BookGrouping.MONTH), StockAndSalesBook.Part.TRADE, StockAndSalesBook.Part.DIVERSION);
-            Measures stock = book.read(BookSelection.ofBrand(party, year, BookGrouping.TOTAL), StockAndSalesBook.Part.STOCK).getOrDefault("", Measures.NONE);
-            List<BusinessSummary.Dealer> dealers = book.read(BookSelection.ofBrand(party, year, BookGrouping.PARTY), StockAndSalesBook.Part.TRADE, StockAndSalesBook.Part.DIVERSION).entrySet().stream()
-                    .flatMap(row -> partners.find(row.getKey()).map(one -> new BusinessSummary.Dealer(one.party(), one.name(), row.getValue())).stream())
+            Map<String, Measures> months = book.read(
+                    BookSelection.ofBrand(party, year, BookGrouping.MONTH),
+                    StockAndSalesBook.Part.TRADE,
+                    StockAndSalesBook.Part.DIVERSION);
+            Measures stock = book.read(
+                            BookSelection.ofBrand(party, year, BookGrouping.TOTAL), StockAndSalesBook.Part.STOCK)
+                    .getOrDefault("", Measures.NONE);
+            List<BusinessSummary.Dealer> dealers = book
+                    .read(
+                            BookSelection.ofBrand(party, year, BookGrouping.PARTY),
+                            StockAndSalesBook.Part.TRADE,
+                            StockAndSalesBook.Part.DIVERSION)
+                    .entrySet()
+                    .stream()
+                    .flatMap(row -> partners
+                            .find(row.getKey())
+                            .map(one -> new BusinessSummary.Dealer(one.party(), one.name(), row.getValue()))
+                            .stream())
                     .sorted(Comparator.comparing(BusinessSummary.Dealer::name))
                     .toList();
             List<BusinessSummary.Dealer> best = best(dealers);
@@ -55,7 +77,8 @@ public class BusinessSummaryReader {
                     months.values().stream().reduce(stock, Measures::plus),
                     year.starts(BookGrouping.MONTH).stream()
                             .map(YearMonth::from)
-                            .map(month -> new BusinessSummary.Month(month, months.getOrDefault(month.toString(), Measures.NONE)))
+                            .map(month -> new BusinessSummary.Month(
+                                    month, months.getOrDefault(month.toString(), Measures.NONE)))
                             .toList(),
                     best,
                     worst(dealers, best),
@@ -66,20 +89,30 @@ public class BusinessSummaryReader {
 
     private static List<BusinessSummary.Dealer> best(List<BusinessSummary.Dealer> dealers) {
         return dealers.stream()
-                .filter(dealer -> dealer.measures().sold() > 0 && dealer.measures().diverted() == 0)
+                .filter(dealer ->
+                        dealer.measures().sold() > 0 && dealer.measures().diverted() == 0)
                 .sorted(Comparator.comparingLong(dealer -> -dealer.measures().sold()))
                 .limit(DEALERS_MAX)
                 .toList();
     }
 
     /** A small dealer's share is mostly chance, so only the larger half is judged by it. */
-    private static List<BusinessSummary.Dealer> worst(List<BusinessSummary.Dealer> dealers, List<BusinessSummary.Dealer> best) {
-        long[] sizes = dealers.stream().mapToLong(dealer -> dealer.measures().netShipped()).filter(items -> items > 0).sorted().toArray();
+    private static List<BusinessSummary.Dealer> worst(
+            List<BusinessSummary.Dealer> dealers, List<BusinessSummary.Dealer> best) {
+        long[] sizes = dealers.stream()
+                .mapToLong(dealer -> dealer.measures().netShipped())
+                .filter(items -> items > 0)
+                .sorted()
+                .toArray();
         long median = sizes.length == 0 ? 1 : sizes[(sizes.length - 1) / 2];
         return dealers.stream()
-                .filter(dealer -> dealer.measures().diverted() > 0 || (dealer.measures().netShipped() >= median && !best.contains(dealer)))
-                .sorted(Comparator.comparingLong((BusinessSummary.Dealer dealer) -> -dealer.measures().diverted())
-                        .thenComparingDouble(dealer -> (double) dealer.measures().sold() / Math.max(1, dealer.measures().netShipped()))
+                .filter(dealer -> dealer.measures().diverted() > 0
+                        || (dealer.measures().netShipped() >= median && !best.contains(dealer)))
+                .sorted(Comparator.comparingLong((BusinessSummary.Dealer dealer) ->
+                                -dealer.measures().diverted())
+                        .thenComparingDouble(
+                                dealer -> (double) dealer.measures().sold()
+                                        / Math.max(1, dealer.measures().netShipped()))
                         .thenComparingLong(dealer -> -dealer.measures().netShipped()))
                 .limit(DEALERS_MAX)
                 .toList();

@@ -1,30 +1,32 @@
 package com.jitrace.app.insight.numbers;
-import java.util.function.UnaryOperator;
-import java.util.TreeMap;
-import com.jitrace.app.sync.readmodel.StockQueries;
-import com.jitrace.app.organisation.tenancy.Sql;
-import org.hibernate.Session;
-import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import com.jitrace.app.organisation.tenancy.QueryCache;
-import java.util.Objects;
-import java.util.NavigableMap;
+
 import com.jitrace.app.consumer.scananalysis.MonthlyCheckQueries;
-import java.util.Map;
-import java.time.LocalDate;
-import java.util.List;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
-import jakarta.inject.Inject;
-import java.util.HashMap;
 import com.jitrace.app.insight.stock.GoodsListQueries;
+import com.jitrace.app.organisation.tenancy.QueryCache;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.StockQueries;
 import jakarta.enterprise.context.Dependent;
-import java.util.stream.Collectors;
+import jakarta.inject.Inject;
 import java.time.Clock;
+import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
 
 /** Reads how often a brand's items were checked, and how many of them. A check counts for the party that now holds the item, or has sold it. */
 @Dependent
 class CheckMeasureQueries {
-    private static final QueryCache.Query<List<Checks>> CHECKS = new QueryCache.Query<>(rows -> 2_000 + 200 * rows.size(), "check_day");
+    private static final QueryCache.Query<List<Checks>> CHECKS =
+            new QueryCache.Query<>(rows -> 2_000 + 200 * rows.size(), "check_day");
 
     record Checks(String name, long checks, long items) {}
 
@@ -48,10 +50,13 @@ class CheckMeasureQueries {
         if (selection.needsParties()) {
             return byHolders(selection, checks);
         }
-        Sql query = Sql.of("SELECT name, SUM(checks) AS checks, COUNT(DISTINCT ref, item_index) AS items FROM (?) c GROUP BY name", checks);
+        Sql query = Sql.of(
+                "SELECT name, SUM(checks) AS checks, COUNT(DISTINCT ref, item_index) AS items FROM (?) c GROUP BY name",
+                checks);
         UnaryOperator<String> naming = selection.naming();
         return cache.get(CHECKS, query.asKey(), () -> query.list(session, Checks.class)).stream()
-                .collect(Collectors.toMap(row -> naming.apply(row.name()), row -> measures(row.checks(), row.items()), Measures::plus));
+                .collect(Collectors.toMap(
+                        row -> naming.apply(row.name()), row -> measures(row.checks(), row.items()), Measures::plus));
     }
 
     /** The rows {@code name, ref, item_index, checks}. Today in UTC can be tomorrow for the brand, so no day is later than the brand's today. */
@@ -75,29 +80,48 @@ class CheckMeasureQueries {
                 today,
                 first,
                 last,
-                Sql.of("TRUE").andIf(!selection.goods().product().isEmpty(), "product_id = ?", Sql.ascii(selection.goods().product())),
+                Sql.of("TRUE")
+                        .andIf(
+                                !selection.goods().product().isEmpty(),
+                                "product_id = ?",
+                                Sql.ascii(selection.goods().product())),
                 GoodsListQueries.at(selection.place()));
     }
 
     /** The number of the row for a day since 1970. */
     static Sql numberOfDay(BookSelection selection, Sql day) {
-        return Sql.of("CAST(INTERVAL(?, ?) AS CHAR(4))", day, selection.period().starts(selection.by()).stream().map(LocalDate::toEpochDay).toList());
+        return Sql.of(
+                "CAST(INTERVAL(?, ?) AS CHAR(4))",
+                day,
+                selection.period().starts(selection.by()).stream()
+                        .map(LocalDate::toEpochDay)
+                        .toList());
     }
 
     /** The database cannot join items with their ranges quickly, so they are matched here, one batch at a time. */
     private Map<String, Measures> byHolders(BookSelection selection, Sql checks) {
         Map<String, List<ItemChecks>> byBatch = new HashMap<>();
-        Sql.of("SELECT name, ref, item_index, SUM(checks) AS checks FROM (?) c GROUP BY ref, item_index, name ORDER BY ref, item_index", checks)
-                .stream(session, row -> byBatch.computeIfAbsent(row.getString("ref"), ref -> new ArrayList<>())
-                        .add(new ItemChecks(row.getString("name"), row.getInt("item_index"), row.getLong("checks"))));
+        Sql.of(
+                "SELECT name, ref, item_index, SUM(checks) AS checks FROM (?) c GROUP BY ref, item_index, name ORDER BY ref, item_index",
+                checks)
+                .stream(
+                        session,
+                        row -> byBatch.computeIfAbsent(row.getString("ref"), ref -> new ArrayList<>())
+                                .add(new ItemChecks(
+                                        row.getString("name"), row.getInt("item_index"), row.getLong("checks"))));
         UnaryOperator<String> naming = selection.naming();
         Map<String, Measures> sums = new HashMap<>();
         byBatch.forEach((ref, items) -> {
-            NavigableMap<Integer, String> holders = holders(ref, items.getFirst().itemIndex(), items.getLast().itemIndex());
+            NavigableMap<Integer, String> holders =
+                    holders(ref, items.getFirst().itemIndex(), items.getLast().itemIndex());
             for (ItemChecks item : items) {
-                String holder = Objects.requireNonNull(holders.floorEntry(item.itemIndex())).getValue();
+                String holder = Objects.requireNonNull(holders.floorEntry(item.itemIndex()))
+                        .getValue();
                 if (selection.parties().map(parties -> parties.contains(holder)).orElse(true)) {
-                    sums.merge(selection.by() == BookGrouping.PARTY ? holder : naming.apply(item.name()), measures(item.checks(), 1), Measures::plus);
+                    sums.merge(
+                            selection.by() == BookGrouping.PARTY ? holder : naming.apply(item.name()),
+                            measures(item.checks(), 1),
+                            Measures::plus);
                 }
             }
         });

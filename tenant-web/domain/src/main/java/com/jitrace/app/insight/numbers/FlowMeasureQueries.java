@@ -1,20 +1,21 @@
 package com.jitrace.app.insight.numbers;
-import java.util.Set;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
-import com.jitrace.app.organisation.tenancy.Sql;
-import org.hibernate.Session;
-import com.jitrace.app.organisation.tenancy.QueryCache;
+
+import com.jitrace.app.goods.arrival.DeliveryStateQueries;
 import com.jitrace.app.goods.catalogue.ProductRepository;
-import java.util.Map;
-import java.util.List;
+import com.jitrace.app.organisation.tenancy.QueryCache;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.FlowAccount;
+import com.jitrace.app.sync.readmodel.GoodsSumQueries;
+import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.HashMap;
-import com.jitrace.app.sync.readmodel.GoodsSumQueries;
-import com.jitrace.app.sync.readmodel.FlowAccount;
-import jakarta.enterprise.context.Dependent;
-import com.jitrace.app.goods.arrival.DeliveryStateQueries;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.Session;
 
 /** Reads what was shipped, passed on, returned, sold and opened. */
 @Dependent
@@ -46,7 +47,11 @@ class FlowMeasureQueries {
     private final DeliveryStateQueries.Factory deliveryStateQueriesFactory;
 
     @Inject
-    FlowMeasureQueries(Session session, QueryCache cache, GoodsSumQueries goodsSumQueries, DeliveryStateQueries.Factory deliveryStateQueriesFactory) {
+    FlowMeasureQueries(
+            Session session,
+            QueryCache cache,
+            GoodsSumQueries goodsSumQueries,
+            DeliveryStateQueries.Factory deliveryStateQueriesFactory) {
         this.session = session;
         this.cache = cache;
         this.goodsSumQueries = goodsSumQueries;
@@ -54,12 +59,28 @@ class FlowMeasureQueries {
     }
 
     Map<String, Measures> read(BookSelection selection) {
-        List<String> makers = Stream.concat(Stream.of(FlowAccount.MADE), goodsSumQueries.makers().stream()).toList();
-        Sql leaving = sums(selection, "source",
-                Sql.of(KIND_FOR_SOURCE, FlowAccount.SOLD, makers, FlowAccount.OPENED, FlowAccount.OPENED_AFTER_SALE, makers),
+        List<String> makers = Stream.concat(Stream.of(FlowAccount.MADE), goodsSumQueries.makers().stream())
+                .toList();
+        Sql leaving = sums(
+                selection,
+                "source",
+                Sql.of(
+                        KIND_FOR_SOURCE,
+                        FlowAccount.SOLD,
+                        makers,
+                        FlowAccount.OPENED,
+                        FlowAccount.OPENED_AFTER_SALE,
+                        makers),
                 Sql.of("(target IN (?) OR source NOT IN (?))", FlowAccount.OF_BUYERS, makers));
-        Sql arriving = sums(selection, "target", Sql.of("'SHIPPED'"),
-                Sql.of("source <> ? AND target NOT IN (?) AND target NOT IN (?)", FlowAccount.MADE, FlowAccount.OF_BUYERS, makers));
+        Sql arriving = sums(
+                selection,
+                "target",
+                Sql.of("'SHIPPED'"),
+                Sql.of(
+                        "source <> ? AND target NOT IN (?) AND target NOT IN (?)",
+                        FlowAccount.MADE,
+                        FlowAccount.OF_BUYERS,
+                        makers));
         Sql query = Sql.of("(?) UNION ALL (?)", leaving, arriving);
         List<Flows> rows = cache.get(FLOWS, query.asKey(), () -> query.list(session, Flows.class));
         Map<String, String> destinations = selection.needsPlaces() ? destinations(rows) : Map.of();
@@ -67,9 +88,14 @@ class FlowMeasureQueries {
         Map<String, Measures> sums = new HashMap<>();
         for (Flows row : rows) {
             Kind kind = Kind.valueOf(row.kind());
-            String place = Set.of(Kind.SHIPPED, Kind.PASSED_ON, Kind.RETURNED).contains(kind) ? destinations.getOrDefault(row.party(), "") : row.place();
+            String place = Set.of(Kind.SHIPPED, Kind.PASSED_ON, Kind.RETURNED).contains(kind)
+                    ? destinations.getOrDefault(row.party(), "")
+                    : row.place();
             if (selection.includesPlace(place)) {
-                sums.merge(naming.apply(selection.by().isPlace() ? place : row.name()), measures(kind, row, selection.by()), Measures::plus);
+                sums.merge(
+                        naming.apply(selection.by().isPlace() ? place : row.name()),
+                        measures(kind, row, selection.by()),
+                        Measures::plus);
             }
         }
         return sums;
@@ -81,11 +107,16 @@ class FlowMeasureQueries {
             case PARTY -> Sql.of(party);
             case PRODUCT -> Sql.of(StockMeasureQueries.PRODUCT_OR_BATCH);
             case DAY, MONTH ->
-                Sql.of("CAST(INTERVAL(quarter_hour, ?) AS CHAR(4))", period.starts(selection.by()).stream().map(period::quarterHour).toList());
+                Sql.of(
+                        "CAST(INTERVAL(quarter_hour, ?) AS CHAR(4))",
+                        period.starts(selection.by()).stream()
+                                .map(period::quarterHour)
+                                .toList());
             case TOTAL, PLACE, COUNTRY -> Sql.of("''");
         };
         return Sql.of(
-                "SELECT ? AS name, " + (selection.needsPlaces() ? party + " AS party, place" : "'' AS party, '' AS place")
+                "SELECT ? AS name, "
+                        + (selection.needsPlaces() ? party + " AS party, place" : "'' AS party, '' AS place")
                         + ", ? AS kind, SUM(items) AS items, COALESCE(SUM(items * price_hundredths), 0) AS worth,"
                         + " SUM(IF(price_hundredths IS NULL, items, 0)) AS unpriced FROM (?) f LEFT JOIN (?) p ON p.id = f.product_id"
                         + " WHERE quarter_hour >= ? AND quarter_hour < ? AND ? AND ? GROUP BY 1, 2, 3, 4",
@@ -110,12 +141,22 @@ class FlowMeasureQueries {
     }
 
     private static Measures measures(Kind kind, Flows row, BookGrouping by) {
-        Measures shipped = new Measures(Map.of(Measure.SHIPPED, row.items(), Measure.SHIPPED_VALUE, row.worth(), Measure.SHIPPED_WITHOUT_PRICE, row.unpriced()));
-        Measures gone = new Measures(Map.of(Measure.SHIPPED_VALUE, -row.worth(), Measure.SHIPPED_WITHOUT_PRICE, -row.unpriced()));
+        Measures shipped = new Measures(Map.of(
+                Measure.SHIPPED,
+                row.items(),
+                Measure.SHIPPED_VALUE,
+                row.worth(),
+                Measure.SHIPPED_WITHOUT_PRICE,
+                row.unpriced()));
+        Measures gone = new Measures(
+                Map.of(Measure.SHIPPED_VALUE, -row.worth(), Measure.SHIPPED_WITHOUT_PRICE, -row.unpriced()));
         Measures sold = new Measures(Map.of(Measure.SOLD, row.items(), Measure.SOLD_VALUE, row.worth()));
         return switch (kind) {
             case SHIPPED -> shipped;
-            case PASSED_ON -> by == BookGrouping.PARTY ? gone.plus(Measure.PASSED_ON, row.items()) : gone.plus(Measure.SHIPPED, -row.items());
+            case PASSED_ON ->
+                by == BookGrouping.PARTY
+                        ? gone.plus(Measure.PASSED_ON, row.items())
+                        : gone.plus(Measure.SHIPPED, -row.items());
             case RETURNED -> gone.plus(Measure.RETURNED, row.items());
             case SOLD -> sold;
             case SOLD_BY_MAKER -> sold.plus(shipped);

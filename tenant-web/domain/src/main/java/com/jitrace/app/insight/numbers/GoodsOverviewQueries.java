@@ -1,33 +1,25 @@
 package com.jitrace.app.insight.numbers;
 
-import java.time.ZoneId;
-import java.time.YearMonth;
-import com.jitrace.app.organisation.site.SiteFinder;
-import java.util.Optional;
 import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
-import com.jitrace.app.geo.AreaHierarchy;
-import com.jitrace.app.goods.arrival.DeliveryStateQueries;
-import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.site.SiteFinder;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.GoodsSumQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.LocalDate;
-import java.util.Arrays;
+import java.time.YearMonth;
+import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
@@ -66,7 +58,16 @@ public class GoodsOverviewQueries {
     private final SiteFinder siteFinder;
 
     @Inject
-    GoodsOverviewQueries(Databases databases, GoodsNameQueries goodsNameQueries, CurrentUser user, Clock clock, Session session, CheckHistoryRepository checkHistoryRepository, StockAndSalesBook book, BusinessSummaryReader businessSummaryReader, SiteFinder siteFinder) {
+    GoodsOverviewQueries(
+            Databases databases,
+            GoodsNameQueries goodsNameQueries,
+            CurrentUser user,
+            Clock clock,
+            Session session,
+            CheckHistoryRepository checkHistoryRepository,
+            StockAndSalesBook book,
+            BusinessSummaryReader businessSummaryReader,
+            SiteFinder siteFinder) {
         this.databases = databases;
         this.goodsNameQueries = goodsNameQueries;
         this.user = user;
@@ -81,7 +82,8 @@ public class GoodsOverviewQueries {
     /** Of the twelve months up to the present one. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public BusinessSummary summary() {
-        return businessSummaryReader.read(user.required().organisation(), YearMonth.from(clock.instant().atZone(zone())));
+        return businessSummaryReader.read(
+                user.required().organisation(), YearMonth.from(clock.instant().atZone(zone())));
     }
 
     /** All measures, in rows with the names that {@link BookGrouping} describes. */
@@ -90,12 +92,17 @@ public class GoodsOverviewQueries {
         LocalDate today = LocalDate.ofInstant(clock.instant(), zone);
         BookSelection selection = new BookSelection(
                 goodsNameQueries.ownParties(),
-                cut.days() > 0 ? BookPeriod.ofDays(cut.days(), today, zone) : BookPeriod.ofMonths(cut.months(), YearMonth.from(today), zone),
+                cut.days() > 0
+                        ? BookPeriod.ofDays(cut.days(), today, zone)
+                        : BookPeriod.ofMonths(cut.months(), YearMonth.from(today), zone),
                 by,
-                cut.product().isEmpty() ? BookSelection.Goods.ALL : new BookSelection.Goods(cut.product(), goodsNameQueries.batchesOfOtherBrands(cut.product())),
+                cut.product().isEmpty()
+                        ? BookSelection.Goods.ALL
+                        : new BookSelection.Goods(cut.product(), goodsNameQueries.batchesOfOtherBrands(cut.product())),
                 cut.place(),
                 Optional.empty());
-        return databases.readOnly(user.required().organisation(), () -> book.read(selection, StockAndSalesBook.Part.values()));
+        return databases.readOnly(
+                user.required().organisation(), () -> book.read(selection, StockAndSalesBook.Part.values()));
     }
 
     public Map<GoodsNameQueries.BatchProduct, Measures> byProduct(Cut cut) {

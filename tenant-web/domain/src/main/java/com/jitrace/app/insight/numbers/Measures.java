@@ -1,9 +1,10 @@
 package com.jitrace.app.insight.numbers;
+
 import com.jitrace.app.goods.catalogue.Price;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.stream.Collectors;
 import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** One row of the book of stock and sales. Stock is as of now, and all else is of a period. */
 public record Measures(Map<Measure, Long> amounts) {

@@ -1,4 +1,5 @@
 package com.jitrace.app.insight.numbers;
+
 import com.jitrace.app.text.Texts;
 import java.text.NumberFormat;
 import org.jspecify.annotations.Nullable;

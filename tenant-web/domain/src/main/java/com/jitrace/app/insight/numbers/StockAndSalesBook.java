@@ -1,9 +1,10 @@
 package com.jitrace.app.insight.numbers;
+
 import com.jitrace.app.organisation.tenancy.QueryCache;
-import java.util.Map;
+import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.HashMap;
-import jakarta.enterprise.context.Dependent;
+import java.util.Map;
 
 /**
  * The one answer to who holds goods, who has sold them, and how many: every page, report and REST answer with such figures reads them here. It
@@ -29,7 +30,12 @@ public class StockAndSalesBook {
     private final QueryCache cache;
 
     @Inject
-    StockAndSalesBook(FlowMeasureQueries flowMeasureQueries, StockMeasureQueries stockMeasureQueries, CheckMeasureQueries checkMeasureQueries, DiversionMeasureQueries diversionMeasureQueries, QueryCache cache) {
+    StockAndSalesBook(
+            FlowMeasureQueries flowMeasureQueries,
+            StockMeasureQueries stockMeasureQueries,
+            CheckMeasureQueries checkMeasureQueries,
+            DiversionMeasureQueries diversionMeasureQueries,
+            QueryCache cache) {
         this.flowMeasureQueries = flowMeasureQueries;
         this.stockMeasureQueries = stockMeasureQueries;
         this.checkMeasureQueries = checkMeasureQueries;

@@ -1,18 +1,19 @@
 package com.jitrace.app.insight.numbers;
-import java.util.function.UnaryOperator;
-import com.jitrace.app.organisation.tenancy.Sql;
-import java.util.Set;
-import org.hibernate.Session;
-import com.jitrace.app.organisation.tenancy.QueryCache;
-import java.util.Map;
-import java.util.List;
-import jakarta.inject.Inject;
-import com.jitrace.app.sync.readmodel.GoodsSumQueries;
-import com.jitrace.app.insight.stock.GoodsListQueries;
-import jakarta.enterprise.context.Dependent;
+
 import com.jitrace.app.goods.arrival.DeliveryStateQueries;
-import java.util.stream.Collectors;
+import com.jitrace.app.insight.stock.GoodsListQueries;
+import com.jitrace.app.organisation.tenancy.QueryCache;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.GoodsSumQueries;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
 
 /** Reads what is in stock and on the way now. Opened items are neither. */
 @Dependent
@@ -34,7 +35,8 @@ class StockMeasureQueries {
     private final DeliveryStateQueries.Factory deliveryStateQueriesFactory;
 
     @Inject
-    StockMeasureQueries(Session session, QueryCache cache, Clock clock, DeliveryStateQueries.Factory deliveryStateQueriesFactory) {
+    StockMeasureQueries(
+            Session session, QueryCache cache, Clock clock, DeliveryStateQueries.Factory deliveryStateQueriesFactory) {
         this.session = session;
         this.cache = cache;
         this.clock = clock;
@@ -46,7 +48,8 @@ class StockMeasureQueries {
         if (selection.by().isTime()) {
             return Map.of();
         }
-        DeliveryStateQueries deliveries = deliveryStateQueriesFactory.create("h", clock.millis()).prepared();
+        DeliveryStateQueries deliveries =
+                deliveryStateQueriesFactory.create("h", clock.millis()).prepared();
         Sql place = selection.needsPlaces() ? deliveries.place() : Sql.of("''");
         Sql name = switch (selection.by()) {
             case PARTY -> Sql.of(HOLDER);
@@ -66,7 +69,13 @@ class StockMeasureQueries {
         return cache.get(STOCK, query.asKey(), () -> query.list(session, Stock.class)).stream()
                 .collect(Collectors.toMap(
                         row -> naming.apply(row.name()),
-                        row -> new Measures(Map.of(Measure.IN_STOCK, row.stock(), Measure.ON_THE_WAY, row.onTheWay(), Measure.LATE, row.overdue())),
+                        row -> new Measures(Map.of(
+                                Measure.IN_STOCK,
+                                row.stock(),
+                                Measure.ON_THE_WAY,
+                                row.onTheWay(),
+                                Measure.LATE,
+                                row.overdue())),
                         Measures::plus));
     }
 
@@ -74,7 +83,14 @@ class StockMeasureQueries {
     static Sql narrowed(BookSelection selection, String party) {
         BookSelection.Goods goods = selection.goods();
         return Sql.of("TRUE")
-                .andIf(!goods.product().isEmpty(), "product_id = ? OR ref IN (?)", Sql.ascii(goods.product()), goods.batches())
-                .andIf(selection.parties().isPresent(), party + " IN (?)", selection.parties().orElse(Set.of()).stream().sorted().toList());
+                .andIf(
+                        !goods.product().isEmpty(),
+                        "product_id = ? OR ref IN (?)",
+                        Sql.ascii(goods.product()),
+                        goods.batches())
+                .andIf(
+                        selection.parties().isPresent(),
+                        party + " IN (?)",
+                        selection.parties().orElse(Set.of()).stream().sorted().toList());
     }
 }

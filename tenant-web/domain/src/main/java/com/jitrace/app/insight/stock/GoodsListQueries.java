@@ -289,7 +289,7 @@ public class GoodsListQueries {
     private List<GoodsRow> rows(Sql movable, Sql source) {
         return Sql.of(
                         "SELECT " + GoodsListSortQueries.KEY
-                                + ", items, since, ? AS late, usual_millis, ? AS movable, ? AS delivered FROM ?",
+                                + ", items, opened, since, ? AS late, usual_millis, ? AS movable, ? AS delivered FROM ?",
                         arrivals().isLate(),
                         movable,
                         arrivals().isDelivered(),
@@ -299,6 +299,7 @@ public class GoodsListQueries {
                         row -> new GoodsRow(
                                 group(row),
                                 row.getInt("items"),
+                                row.getInt("opened"),
                                 row.getLong("since"),
                                 row.getBoolean("late"),
                                 row.getLong("usual_millis"),

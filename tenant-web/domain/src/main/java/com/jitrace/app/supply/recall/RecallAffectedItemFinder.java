@@ -1,12 +1,10 @@
 package com.jitrace.app.supply.recall;
 
-import java.util.TreeMap;
-import com.jitrace.app.sync.readmodel.OpenedItem;
-import java.util.NavigableMap;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.OpenedItem;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
@@ -17,8 +15,10 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Finds the items of a brand that a recall covers, in the brand's own read model. */
@@ -49,7 +49,8 @@ final class RecallAffectedItemFinder {
             }
             for (Span span : spans.get()) {
                 for (ItemStateRun run : readModelQueries.runs(span.ref(), span.first(), span.last())) {
-                    effect = effect.and(run, span.first(), span.last(), opened.computeIfAbsent(span.ref(), this::openedByIndex));
+                    effect = effect.and(
+                            run, span.first(), span.last(), opened.computeIfAbsent(span.ref(), this::openedByIndex));
                 }
             }
         }

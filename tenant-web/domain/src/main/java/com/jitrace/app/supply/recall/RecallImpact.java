@@ -1,12 +1,12 @@
 package com.jitrace.app.supply.recall;
 
-import com.jitrace.app.sync.readmodel.OpenedItem;
-import java.util.NavigableMap;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.OpenedItem;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.stream.Collectors;
 
 /**

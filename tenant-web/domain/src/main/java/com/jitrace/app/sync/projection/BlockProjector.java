@@ -353,7 +353,8 @@ final class BlockProjector {
                     .changed(
                             issue.batch(),
                             new ItemStateRun(0, issue.count() - 1, ItemState.UNTOLD),
-                            ItemState.UNTOLD.withStatus(ItemState.ISSUED), 0);
+                            ItemState.UNTOLD.withStatus(ItemState.ISSUED),
+                            0);
         }
     }
 

@@ -1,7 +1,8 @@
 package com.jitrace.app.sync.projection;
-import com.jitrace.app.sync.readmodel.OpenedItem;
-import com.jitrace.app.sync.readmodel.ItemState;
+
 import com.jitrace.app.sync.readmodel.FlowAccount;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.OpenedItem;
 
 /**
  * Where the book of stock and sales has an item.

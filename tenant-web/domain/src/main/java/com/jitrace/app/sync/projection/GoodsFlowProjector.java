@@ -1,15 +1,15 @@
 package com.jitrace.app.sync.projection;
-import java.util.Set;
-import java.util.Optional;
-import com.jitrace.app.sync.readmodel.OpenedItem;
-import java.util.Map;
-import java.util.List;
-import java.util.LinkedHashMap;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
-import java.util.HashMap;
+
 import com.jitrace.app.sync.readmodel.FlowAccount;
-import java.util.stream.Collectors;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.OpenedItem;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Books what one block does to goods as flows from one account to another, and writes each changed row once.
@@ -71,7 +71,8 @@ final class GoodsFlowProjector {
 
     /** False if the item was opened already, or is not in trade. */
     boolean open(String ref, int index, BookPosition position, String place, long at) {
-        if (position.equals(BookPosition.OUTSIDE) || openedItems.find(ref, index).isPresent()) {
+        if (position.equals(BookPosition.OUTSIDE)
+                || openedItems.find(ref, index).isPresent()) {
             return false;
         }
         keepOpening(ref, index, at, place, position);

@@ -1,16 +1,15 @@
 package com.jitrace.app.sync.projection;
 
-import java.util.stream.Stream;
 import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Collects how one block changes the sums of goods, and writes each changed row once. */
 final class GoodsSumProjector {
@@ -61,7 +60,9 @@ final class GoodsSumProjector {
     /** Call it after the session was flushed. */
     void write(long blockTime, GoodsFlowProjector book) {
         flows.keySet().removeIf(group -> group.status().isEmpty());
-        Map<String, String> products = batchLotAndProductQueries.productsByRef(Stream.concat(flows.keySet().stream().map(GoodsSumKey::ref), book.refs().stream()).collect(Collectors.toSet()));
+        Map<String, String> products = batchLotAndProductQueries.productsByRef(
+                Stream.concat(flows.keySet().stream().map(GoodsSumKey::ref), book.refs().stream())
+                        .collect(Collectors.toSet()));
         writeHoldings(products, blockTime);
         book.write(products);
         flows.forEach((group, flow) -> {
@@ -86,7 +87,7 @@ final class GoodsSumProjector {
                     group.status(),
                     products.getOrDefault(group.ref(), ""),
                     flow.joined - flow.left,
- flow.opened,
+                    flow.opened,
                     flow.joined > 0 ? blockTime : 0));
             if (flow.left > 0) {
                 emptied.add(group);

@@ -1,7 +1,5 @@
 package com.jitrace.app.sync.projection;
 
-import java.util.Optional;
-import com.jitrace.chain.entry.EventPlace;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -13,6 +11,7 @@ import com.jitrace.chain.entry.CommissionStatement;
 import com.jitrace.chain.entry.CorrectStatement;
 import com.jitrace.chain.entry.DestroyStatement;
 import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.EventPlace;
 import com.jitrace.chain.entry.MovementStatement;
 import com.jitrace.chain.entry.ObserveStatement;
 import com.jitrace.chain.entry.ReceiveStatement;
@@ -21,6 +20,7 @@ import com.jitrace.chain.entry.ReturnStatement;
 import com.jitrace.chain.entry.SellStatement;
 import com.jitrace.chain.entry.ShipStatement;
 import java.util.List;
+import java.util.Optional;
 
 /** Writes movements of items that are named one by one, or of a unit with its contents. */
 final class MovementProjector {
@@ -117,7 +117,8 @@ final class MovementProjector {
                         .withAddressee(ship.to())
                         .withUnit("");
             case ReceiveStatement receive -> released(state, author, step).withAddressee("");
-            case SellStatement sell -> state.withCustodian(journal.book().seller()).soldIn(step.region());
+            case SellStatement sell ->
+                state.withCustodian(journal.book().seller()).soldIn(step.region());
             case ReturnStatement back ->
                 released(state, author, step).withRegion("").withAddressee("");
             case CancelStatement cancel ->

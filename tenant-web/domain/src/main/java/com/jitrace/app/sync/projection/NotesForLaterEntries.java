@@ -1,7 +1,8 @@
 package com.jitrace.app.sync.projection;
-import java.util.Optional;
-import java.util.Map;
+
 import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 
 /** What an entry of a block has found, for the later entry that completes the same step. Entries are named by their index in the log. */
 final class NotesForLaterEntries {

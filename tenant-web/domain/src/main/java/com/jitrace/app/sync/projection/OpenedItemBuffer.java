@@ -1,16 +1,17 @@
 package com.jitrace.app.sync.projection;
-import java.util.TreeMap;
-import java.util.Set;
-import java.util.Optional;
-import com.jitrace.app.sync.readmodel.OpenedItem;
-import java.util.NavigableMap;
-import java.util.Map;
-import java.util.List;
+
 import com.jitrace.app.sync.readmodel.ItemStateRun;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.stream.Collectors;
+import com.jitrace.app.sync.readmodel.OpenedItem;
 import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The opened items that one block works on. Each is read once, and written at the block's end if it has changed. */
 final class OpenedItemBuffer {
@@ -31,7 +32,8 @@ final class OpenedItemBuffer {
     }
 
     List<OpenedItem> within(String ref, ItemStateRun.Span span) {
-        return List.copyOf(loaded(ref, span).subMap(span.first(), true, span.last(), true).values());
+        return List.copyOf(
+                loaded(ref, span).subMap(span.first(), true, span.last(), true).values());
     }
 
     Optional<OpenedItem> find(String ref, int index) {

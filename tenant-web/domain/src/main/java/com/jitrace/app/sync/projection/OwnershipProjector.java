@@ -1,10 +1,8 @@
 package com.jitrace.app.sync.projection;
 
-import java.util.stream.Stream;
-import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import java.util.Optional;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.routing.EntryPosition;
 import com.jitrace.chain.entry.DisputeStatement;
 import com.jitrace.chain.entry.EventDetails;
@@ -18,6 +16,8 @@ import com.jitrace.chain.entry.OwnerSignedStatement;
 import com.jitrace.chain.entry.OwnerTransferStatement;
 import com.jitrace.chain.entry.OwnershipStatement;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Writes entries about an item's owner. A claim counts as a sale if no shop recorded one, until it is voided. */
 final class OwnershipProjector {
@@ -52,7 +52,9 @@ final class OwnershipProjector {
 
     private ItemState after(OwnershipStatement ownership, ItemState state) {
         if (ownership instanceof DisputeStatement step && step.kind() == DisputeStatement.Kind.VOID) {
-            return state.withStatus(ItemState.RELEASED).withRegion("").withCustodian(custodianOnChain(ownership.item()).orElse(state.custodian()));
+            return state.withStatus(ItemState.RELEASED)
+                    .withRegion("")
+                    .withCustodian(custodianOnChain(ownership.item()).orElse(state.custodian()));
         }
         return ownership instanceof OwnerClaimStatement && !state.status().equals(ItemState.SOLD)
                 ? bought(state, ownership.item())
@@ -73,13 +75,15 @@ final class OwnershipProjector {
 
     /** A dealer that records no receipts has sold the item all the same. A partner keeps the sender, to which the chain sends later entries. */
     private ItemState bought(ItemState state, ItemReference item) {
-        String seller = journal.book().isOwnBatch(item.batch()) ? state.custody().holder() : state.custodian();
+        String seller =
+                journal.book().isOwnBatch(item.batch()) ? state.custody().holder() : state.custodian();
         EntryPosition line = journal.line();
         String region =
                 line.place() > 0 && line.batch().statements().get(line.place() - 1) instanceof ObserveStatement purchase
                         ? purchase.details().place().map(EventPlace::region).orElse("")
                         : "";
-        return state.withStatus(ItemState.SOLD).withCustodian(seller)
+        return state.withStatus(ItemState.SOLD)
+                .withCustodian(seller)
                 .withRegion(region)
                 .withAddressee("")
                 .withUnit("");

@@ -1,6 +1,5 @@
 package com.jitrace.app.sync.projection;
 
-import com.jitrace.app.sync.readmodel.OpenedItem;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
@@ -14,6 +13,7 @@ import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.sync.readmodel.ItemQueries;
 import com.jitrace.app.sync.readmodel.ItemRunRepository;
+import com.jitrace.app.sync.readmodel.OpenedItem;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.UncodedPartStock;
@@ -241,12 +241,29 @@ public class ProjectionRepository {
     }
 
     void deleteOpened(List<OpenedItem> items) {
-        Sql.delete(session, "rm_opened", items.stream().map(item -> Sql.of("ref = ? AND item_index = ?", item.ref(), item.itemIndex())).toList());
+        Sql.delete(
+                session,
+                "rm_opened",
+                items.stream()
+                        .map(item -> Sql.of("ref = ? AND item_index = ?", item.ref(), item.itemIndex()))
+                        .toList());
     }
 
     void insertOpened(List<OpenedItem> items) {
-        Sql.insert(session, "INSERT INTO rm_opened (ref, item_index, opened_at, place, party, sold, sale_region)",
-                items.stream().map(item -> List.of(item.ref(), item.itemIndex(), item.openedAt(), item.place(), item.party(), item.sold(), item.saleRegion())).toList(), "");
+        Sql.insert(
+                session,
+                "INSERT INTO rm_opened (ref, item_index, opened_at, place, party, sold, sale_region)",
+                items.stream()
+                        .map(item -> List.of(
+                                item.ref(),
+                                item.itemIndex(),
+                                item.openedAt(),
+                                item.place(),
+                                item.party(),
+                                item.sold(),
+                                item.saleRegion()))
+                        .toList(),
+                "");
     }
 
     void addFlows(List<List<?>> rows) {

@@ -1,17 +1,17 @@
 package com.jitrace.app.sync.projection;
-import com.jitrace.chain.entry.MovementStatement;
-import java.util.List;
+
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
-import com.jitrace.chain.entry.CorrectStatement;
-import com.jitrace.chain.entry.SellStatement;
-import com.jitrace.chain.entry.OwnerClaimStatement;
-import com.jitrace.app.sync.readmodel.OpenedItem;
-import com.jitrace.chain.entry.ObserveStatement;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.chain.entry.EventPlace;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.OpenedItem;
 import com.jitrace.app.sync.routing.EntryPosition;
 import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.CorrectStatement;
+import com.jitrace.chain.entry.EventPlace;
+import com.jitrace.chain.entry.MovementStatement;
+import com.jitrace.chain.entry.ObserveStatement;
+import com.jitrace.chain.entry.OwnerClaimStatement;
+import java.util.List;
 
 /** Enters what one statement does to items into the sums of goods and the book of stock and sales. */
 record StatementBookkeeper(BlockChanges rows, ChainVisibility slice, EntryPosition line) {
@@ -32,10 +32,13 @@ record StatementBookkeeper(BlockChanges rows, ChainVisibility slice, EntryPositi
             rows.notes()
                     .formerHolder(line.leaf())
                     .filter(party -> !party.equals(line.author()) && !party.equals(to.party()))
-                    .ifPresent(party -> rows.book().bypass(ref, before.span(), to.party(), line.author(), party, booking));
+                    .ifPresent(
+                            party -> rows.book().bypass(ref, before.span(), to.party(), line.author(), party, booking));
         }
         StepOnBehalf.begunBy(line).ifPresent(step -> {
-            step.nextPartner().ifPresent(next -> rows.book().bypass(ref, before.span(), from.party(), line.author(), next, booking));
+            step.nextPartner()
+                    .ifPresent(
+                            next -> rows.book().bypass(ref, before.span(), from.party(), line.author(), next, booking));
             step.sale().ifPresent(sale -> rows.notes().noteFormerHolder(step.leafOfSale(), from.party()));
         });
     }
@@ -53,7 +56,8 @@ record StatementBookkeeper(BlockChanges rows, ChainVisibility slice, EntryPositi
                 ? movement.details().at().orElse(line.time())
                 : line.time();
         return line.statement() instanceof CorrectStatement || StepOnBehalf.isRestoration(line)
-                ? new GoodsFlowProjector.Booking(rows.notes().correctedTime(line.leaf()).orElse(at), true)
+                ? new GoodsFlowProjector.Booking(
+                        rows.notes().correctedTime(line.leaf()).orElse(at), true)
                 : new GoodsFlowProjector.Booking(at, false);
     }
 
@@ -77,7 +81,10 @@ record StatementBookkeeper(BlockChanges rows, ChainVisibility slice, EntryPositi
         String ref = items.batch();
         String place = observation.details().place().map(EventPlace::region).orElse("");
         int index = items.ranges().ranges().getFirst().first();
-        ItemState state = rows.runs().within(ref, new ItemStateRun.Span(index, index)).getFirst().state();
+        ItemState state = rows.runs()
+                .within(ref, new ItemStateRun.Span(index, index))
+                .getFirst()
+                .state();
         BookPosition position = BookPosition.of(state);
         if (opens
                 ? rows.book().open(ref, index, position, place, line.time())
@@ -87,6 +94,8 @@ record StatementBookkeeper(BlockChanges rows, ChainVisibility slice, EntryPositi
     }
 
     private boolean isByBrandOf(String ref) {
-        return slice.own().contains(line.author()) ? rows.isOwn(ref) : slice.brands().contains(line.author());
+        return slice.own().contains(line.author())
+                ? rows.isOwn(ref)
+                : slice.brands().contains(line.author());
     }
 }

@@ -1,17 +1,18 @@
 package com.jitrace.app.sync.projection;
-import com.jitrace.chain.entry.ReturnStatement;
-import com.jitrace.chain.entry.CorrectStatement;
-import java.util.stream.Stream;
-import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.entry.ShipStatement;
-import com.jitrace.chain.entry.SellStatement;
-import com.jitrace.chain.entry.ReceiveStatement;
-import com.jitrace.chain.entry.PackGoodsStatement;
-import java.util.Optional;
-import com.jitrace.chain.entry.MovementStatement;
-import java.util.List;
-import com.jitrace.chain.entry.EventGoods;
+
 import com.jitrace.app.sync.routing.EntryPosition;
+import com.jitrace.chain.entry.CorrectStatement;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.MovementStatement;
+import com.jitrace.chain.entry.PackGoodsStatement;
+import com.jitrace.chain.entry.ReceiveStatement;
+import com.jitrace.chain.entry.ReturnStatement;
+import com.jitrace.chain.entry.SellStatement;
+import com.jitrace.chain.entry.ShipStatement;
+import com.jitrace.chain.entry.Statement;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The entries of one signed batch by which a brand records a step for a partner. They begin with the brand's order to ship the goods to itself.
@@ -23,7 +24,9 @@ record StepOnBehalf(EntryPosition line) {
     private static final int ENTRIES_UNTIL_SALE = 2;
 
     static Optional<StepOnBehalf> begunBy(EntryPosition line) {
-        return isOrderToItself(line.statement(), line.author()) ? Optional.of(new StepOnBehalf(line)) : Optional.empty();
+        return isOrderToItself(line.statement(), line.author())
+                ? Optional.of(new StepOnBehalf(line))
+                : Optional.empty();
     }
 
     /** Whether the entry is the brand's receipt for a partner's sale. */

@@ -1,6 +1,7 @@
 package com.jitrace.app.sync.readmodel;
-import java.util.List;
+
 import java.time.Duration;
+import java.util.List;
 
 /** The accounts in {@code rm_flow} that are no party. */
 public final class FlowAccount {

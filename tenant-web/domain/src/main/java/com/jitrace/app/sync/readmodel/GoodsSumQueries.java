@@ -1,10 +1,10 @@
 package com.jitrace.app.sync.readmodel;
 
-import java.util.HashMap;
-import java.util.Collection;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.hibernate.Session;
@@ -55,18 +55,23 @@ public class GoodsSumQueries {
      * sales. Source and target are parties or {@link FlowAccount}s.
      */
     public static Sql flowsFollowedBy(List<String> ownParties) {
-        return Sql.of("SELECT quarter_hour, ref, source, target, place, product_id, items FROM rm_flow WHERE product_id <> '' OR source IN (?)", ownParties);
+        return Sql.of(
+                "SELECT quarter_hour, ref, source, target, place, product_id, items FROM rm_flow WHERE product_id <> '' OR source IN (?)",
+                ownParties);
     }
 
     /** The parties that have released a brand's goods: itself, its contract manufacturers and its suppliers. */
     public List<String> makers() {
-        return Sql.of("SELECT DISTINCT target FROM rm_flow WHERE source = ?", FlowAccount.MADE).texts(session);
+        return Sql.of("SELECT DISTINCT target FROM rm_flow WHERE source = ?", FlowAccount.MADE)
+                .texts(session);
     }
 
     /** For each of these parties, the region in which it has received or sold the most items. */
     public Map<String, String> mainPlaces(Collection<String> parties) {
         Map<String, String> places = new HashMap<>();
-        Sql.of("SELECT custodian, place FROM rm_holding WHERE addressee = '' AND custodian IN (?) AND place <> '' GROUP BY 1, 2 ORDER BY SUM(items) DESC, 2", parties)
+        Sql.of(
+                        "SELECT custodian, place FROM rm_holding WHERE addressee = '' AND custodian IN (?) AND place <> '' GROUP BY 1, 2 ORDER BY SUM(items) DESC, 2",
+                        parties)
                 .list(session, row -> Map.entry(row.getString("custodian"), row.getString("place")))
                 .forEach(one -> places.putIfAbsent(one.getKey(), one.getValue()));
         return places;

@@ -31,7 +31,11 @@ public class ItemQueries {
 
     /** The rows of the {@link OpenedItem}s among some items of a batch. */
     public static Sql opened(String ref, int first, int last) {
-        return Sql.of("SELECT ref, item_index, opened_at, place, party, sold, sale_region FROM rm_opened WHERE ref = ? AND item_index BETWEEN ? AND ?", ref, first, last);
+        return Sql.of(
+                "SELECT ref, item_index, opened_at, place, party, sold, sale_region FROM rm_opened WHERE ref = ? AND item_index BETWEEN ? AND ?",
+                ref,
+                first,
+                last);
     }
 
     public List<ItemStateRun.Span> itemsInLot(String ref, String lotId) {

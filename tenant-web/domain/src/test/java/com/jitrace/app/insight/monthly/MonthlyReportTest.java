@@ -1,10 +1,5 @@
 package com.jitrace.app.insight.monthly;
 
-import com.jitrace.app.goods.catalogue.Price;
-import com.jitrace.app.insight.numbers.Measures;
-import com.jitrace.app.insight.numbers.Measure;
-import java.util.stream.Collectors;
-import com.jitrace.app.insight.numbers.BusinessSummary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +15,7 @@ import com.jitrace.app.consumer.scananalysis.ConsumerCheckRecorder;
 import com.jitrace.app.consumer.scananalysis.CountedCheck;
 import com.jitrace.app.consumer.scananalysis.ItemExpectedLocation;
 import com.jitrace.app.consumer.scananalysis.SourceNetwork;
+import com.jitrace.app.goods.catalogue.Price;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.CorrectRecordCommand;
 import com.jitrace.app.goods.movement.command.MovementCommand;
@@ -29,6 +25,9 @@ import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.insight.monthly.MonthlyReport.Line;
 import com.jitrace.app.insight.monthly.MonthlyReport.PartnerTrade;
 import com.jitrace.app.insight.monthly.MonthlyReport.Scans;
+import com.jitrace.app.insight.numbers.BusinessSummary;
+import com.jitrace.app.insight.numbers.Measure;
+import com.jitrace.app.insight.numbers.Measures;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.AccountMailSettings;
 import com.jitrace.app.organisation.account.MailPreferenceService;
@@ -68,6 +67,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
@@ -170,8 +170,16 @@ class MonthlyReportTest {
                         new Line<>("Germany", new Scans(0, 0, 30), Scans.NONE));
         assertThat(report.products()).containsExactly(new Line<>("Monthly", new Scans(4, 3, 40), new Scans(1, 1, 0)));
         assertThat(report.partners())
-.containsExactly(new Line<>(CHANNEL.shop().name(), new PartnerTrade(new Measures(Map.of(Measure.SHIPPED, 30L, Measure.SHIPPED_WITHOUT_PRICE, 30L, Measure.SOLD, 4L)), 2), PartnerTrade.NONE));
-        assertThat(report.year().total().netShipped()).as("the base of the one scan rate").isEqualTo(40);
+                .containsExactly(new Line<>(
+                        CHANNEL.shop().name(),
+                        new PartnerTrade(
+                                new Measures(Map.of(
+                                        Measure.SHIPPED, 30L, Measure.SHIPPED_WITHOUT_PRICE, 30L, Measure.SOLD, 4L)),
+                                2),
+                        PartnerTrade.NONE));
+        assertThat(report.year().total().netShipped())
+                .as("the base of the one scan rate")
+                .isEqualTo(40);
         assertThat(report.cases())
                 .contains(new Line<>("Open at the end of the month", 1L, 0L), new Line<>("Closed: Confirmed", 1L, 0L));
         assertThat(report.summary(ENGLISH)).isEqualTo("Checks: 4 (1). Scan rate: 7.5% (–). New cases: 2 (0).");
@@ -211,9 +219,21 @@ class MonthlyReportTest {
     void theReportOfALargeBrandFitsThreePages() throws IOException {
         String name = "Crème de nuit 夜间修护面霜 ".repeat(5);
         Scans many = new Scans(98_765_432, 87_654_321, 900_000_000);
-        PartnerTrade trade = new PartnerTrade(new Measures(Stream.of(Measure.values()).collect(Collectors.toMap(measure -> measure, measure -> measure == Measure.SHIPPED ? 98_765_432_100L : 7_654_321L))), 1_000);
-        List<BusinessSummary.Dealer> dealers = Collections.nCopies(3, new BusinessSummary.Dealer("", name, trade.measures()));
-        BusinessSummary year = new BusinessSummary(trade.measures(), Collections.nCopies(12, new BusinessSummary.Month(MONTH, trade.measures())), dealers, dealers, Price.currency("CNY"), true);
+        PartnerTrade trade = new PartnerTrade(
+                new Measures(Stream.of(Measure.values())
+                        .collect(Collectors.toMap(
+                                measure -> measure,
+                                measure -> measure == Measure.SHIPPED ? 98_765_432_100L : 7_654_321L))),
+                1_000);
+        List<BusinessSummary.Dealer> dealers =
+                Collections.nCopies(3, new BusinessSummary.Dealer("", name, trade.measures()));
+        BusinessSummary year = new BusinessSummary(
+                trade.measures(),
+                Collections.nCopies(12, new BusinessSummary.Month(MONTH, trade.measures())),
+                dealers,
+                dealers,
+                Price.currency("CNY"),
+                true);
         List<Line<Scans>> lines = Collections.nCopies(300, new Line<>(name, many, many));
         MonthlyReport.PlaceScans place = new MonthlyReport.PlaceScans(98_765_432, 87_654_321, 7_654_321);
         List<Line<MonthlyReport.PlaceScans>> places = Collections.nCopies(300, new Line<>(name, place, place));
@@ -223,7 +243,9 @@ class MonthlyReportTest {
                     name,
                     MONTH,
                     SHANGHAI,
-true, year,                    lines.getFirst(),
+                    true,
+                    year,
+                    lines.getFirst(),
                     lines,
                     lines,
                     Collections.nCopies(50, new Line<>(name, trade, trade)),

@@ -6,7 +6,6 @@ import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReturnGoodsCommand;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
-import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -33,13 +32,21 @@ class GoodsOverviewQueriesTest {
         Measures shipped = new Measures(Map.of(Measure.SHIPPED, 30L, Measure.SHIPPED_WITHOUT_PRICE, 30L));
         Measures atShopOrComing = atShop.plus(Measure.ON_THE_WAY, 10);
         assertThat(wine.asBrand(() -> goodsOverviewQueries.read(month, BookGrouping.PLACE)))
-                .isEqualTo(Map.of("FR-ARA", new Measures(Map.of(Measure.IN_STOCK, 30L, Measure.ON_THE_WAY, 10L)), "DE-HH", atShop, "DE", shipped));
+                .isEqualTo(Map.of(
+                        "FR-ARA",
+                        new Measures(Map.of(Measure.IN_STOCK, 30L, Measure.ON_THE_WAY, 10L)),
+                        "DE-HH",
+                        atShop,
+                        "DE",
+                        shipped));
         assertThat(wine.asBrand(() -> goodsOverviewQueries.read(month, BookGrouping.PARTY)))
                 .containsEntry(wine.shop().party(wine.brand()), atShopOrComing.plus(shipped));
         assertThat(wine.asBrand(() -> goodsOverviewQueries.byProduct(month)).values())
                 .containsExactly(atShopOrComing.plus(shipped).plus(Measure.IN_STOCK, 30));
-        assertThat(wine.asShop(() -> goodsOverviewQueries.byProduct(month)).values()).containsExactly(atShopOrComing);
-        assertThat(wine.asBrand(() -> goodsOverviewQueries.read(month, BookGrouping.DAY))).hasSize(1);
+        assertThat(wine.asShop(() -> goodsOverviewQueries.byProduct(month)).values())
+                .containsExactly(atShopOrComing);
+        assertThat(wine.asBrand(() -> goodsOverviewQueries.read(month, BookGrouping.DAY)))
+                .hasSize(1);
     }
 
     @Test

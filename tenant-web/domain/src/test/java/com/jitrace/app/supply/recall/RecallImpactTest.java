@@ -1,12 +1,12 @@
 package com.jitrace.app.supply.recall;
 
-import java.util.TreeMap;
-import com.jitrace.app.sync.readmodel.OpenedItem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.OpenedItem;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class RecallImpactTest {
@@ -53,7 +53,8 @@ class RecallImpactTest {
     @Test
     void anOpenedItemIsWithItsBuyer() {
         OpenedItem opened = new OpenedItem("7F3KQ", 3, 1, "CN-GD", "anna", false, "");
-        RecallImpact effect = RecallImpact.NOTHING.and(new ItemStateRun(0, 9, AT_ANNA), 0, 9, new TreeMap<>(Map.of(3, opened)));
+        RecallImpact effect =
+                RecallImpact.NOTHING.and(new ItemStateRun(0, 9, AT_ANNA), 0, 9, new TreeMap<>(Map.of(3, opened)));
         assertThat(effect.held()).isEqualTo(Map.of("anna", 9L));
         assertThat(effect.sold()).isEqualTo(Map.of("CN-GD", 1L));
     }

@@ -142,7 +142,9 @@ class ProjectionTest {
         block(BRAND, new ShipStatement(items(0, 1), SHOP, EventDetails.none()));
         project(OF_THE_BRAND);
 
-        assertThat(DATABASES.of(ORGANISATION, Sql.of("SELECT place, SUM(items) FROM rm_flow WHERE target = 'sold' GROUP BY place")::sums))
+        assertThat(DATABASES.of(
+                        ORGANISATION,
+                        Sql.of("SELECT place, SUM(items) FROM rm_flow WHERE target = 'sold' GROUP BY place")::sums))
                 .isEqualTo(Map.of("FR-ARA", 5L));
     }
 

@@ -1,19 +1,20 @@
 package com.jitrace.app.web.console.catalogue;
-import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.goods.catalogue.ProductPriceService;
+
 import com.jitrace.app.goods.catalogue.Price;
-import jakarta.annotation.PostConstruct;
+import com.jitrace.app.goods.catalogue.ProductPriceService;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.math.BigDecimal;
+import java.util.Currency;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import jakarta.inject.Named;
-import java.util.Map;
-import com.jitrace.app.text.Language;
-import jakarta.inject.Inject;
-import com.jitrace.app.table.FieldFault;
-import java.util.Currency;
-import com.jitrace.app.web.console.layout.ConsolePageContext;
-import java.math.BigDecimal;
 
 /** Shows and sets the price of the product of {@code ?id=}. */
 @Named
@@ -28,7 +29,8 @@ public class ProductPriceBean {
     private String currency = "";
 
     @Inject
-    ProductPriceBean(ProductPriceService productPriceService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
+    ProductPriceBean(
+            ProductPriceService productPriceService, PageAddress pageAddress, ConsolePageContext consolePageContext) {
         this.productPriceService = productPriceService;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
@@ -36,13 +38,19 @@ public class ProductPriceBean {
 
     @PostConstruct
     void begin() {
-        amount = productPriceService.find(pageAddress.text("id")).map(Price::amount).orElse(null);
-        currency = productPriceService.findCurrency().map(Currency::getCurrencyCode)
-                .orElse(consolePageContext.text().language() == Language.CHINESE ? "CNY" : "");
+        amount = productPriceService
+                .find(pageAddress.text("id"))
+                .map(Price::amount)
+                .orElse(null);
+        currency = productPriceService
+                .findCurrency()
+                .map(Currency::getCurrencyCode)
+                .orElse(consolePageContext.text().language().equals(Language.CHINESE) ? "CNY" : "");
     }
 
     public String shown() {
-        return productPriceService.find(pageAddress.text("id"))
+        return productPriceService
+                .find(pageAddress.text("id"))
                 .map(price -> price.written(consolePageContext.locale()))
                 .orElseGet(() -> consolePageContext.say("price.none"));
     }
@@ -54,10 +62,13 @@ public class ProductPriceBean {
             return consolePageContext.refuseAt("priceCurrency", consolePageContext.say("price.bad-currency"));
         }
         String id = pageAddress.text("id");
-        Optional<FieldFault> fault = productPriceService.set(id, Optional.ofNullable(amount).map(typed -> new Price(typed, known.orElseThrow())));
+        Optional<FieldFault> fault = productPriceService.set(
+                id, Optional.ofNullable(amount).map(typed -> new Price(typed, known.orElseThrow())));
         return fault.isEmpty()
                 ? consolePageContext.go("product?id=" + pageAddress.encoded(id), "price.saved")
-                : consolePageContext.refuseAt(FIELDS.getOrDefault(fault.get().field(), "priceAmount"), fault.get().in(consolePageContext.text()));
+                : consolePageContext.refuseAt(
+                        FIELDS.getOrDefault(fault.get().field(), "priceAmount"),
+                        fault.get().in(consolePageContext.text()));
     }
 
     public @Nullable BigDecimal getAmount() {

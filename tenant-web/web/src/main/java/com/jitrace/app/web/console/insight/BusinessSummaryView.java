@@ -1,16 +1,17 @@
 package com.jitrace.app.web.console.insight;
-import java.net.URLEncoder;
-import com.jitrace.app.text.Texts;
-import java.nio.charset.StandardCharsets;
-import jakarta.enterprise.context.RequestScoped;
-import org.jspecify.annotations.Nullable;
-import jakarta.inject.Named;
-import com.jitrace.app.json.JsonFactory;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.inject.Inject;
-import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
-import com.jitrace.app.web.console.layout.ConsolePageContext;
+
 import com.jitrace.app.insight.numbers.BusinessSummary;
+import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
+import com.jitrace.app.json.JsonFactory;
+import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import jakarta.json.JsonArrayBuilder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /** The twelve months on a brand's overview, and the chart of any such summary. */
 @Named
@@ -47,11 +48,12 @@ public class BusinessSummaryView {
     public String chart(BusinessSummary shown) {
         Texts text = consolePageContext.text();
         JsonArrayBuilder datasets = JsonFactory.array();
-        shown.series(text).forEach(series -> datasets.add(JsonFactory.object()
-                .add("id", "year-" + series.id())
-                .add("stack", series.id())
-                .add("label", series.title())
-                .add("data", JsonFactory.array(series.amounts()))));
+        shown.series(text)
+                .forEach(series -> datasets.add(JsonFactory.object()
+                        .add("id", "year-" + series.id())
+                        .add("stack", series.id())
+                        .add("label", series.title())
+                        .add("data", JsonFactory.array(series.amounts()))));
         return JsonFactory.object()
                 .add("labels", JsonFactory.array(shown.monthNames(text)))
                 .add("datasets", datasets)

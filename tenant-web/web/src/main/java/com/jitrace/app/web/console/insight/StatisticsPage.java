@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.insight;
 
-import com.jitrace.app.insight.numbers.Measures;
-import com.jitrace.app.insight.numbers.BookPeriod;
 import com.jitrace.app.insight.numbers.BookGrouping;
+import com.jitrace.app.insight.numbers.BookPeriod;
 import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
+import com.jitrace.app.insight.numbers.Measures;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -13,7 +13,6 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
-import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -66,8 +65,11 @@ public class StatisticsPage {
     }
 
     public List<FilterOption> periods() {
-        return Stream.concat(OTHER_DAYS.stream()
-                .map(days -> new FilterOption(String.valueOf(days), consolePageContext.say("time.days", days))), Stream.of(new FilterOption(TWELVE_MONTHS, consolePageContext.say("summary.period"))))
+        return Stream.concat(
+                        OTHER_DAYS.stream()
+                                .map(days -> new FilterOption(
+                                        String.valueOf(days), consolePageContext.say("time.days", days))),
+                        Stream.of(new FilterOption(TWELVE_MONTHS, consolePageContext.say("summary.period"))))
                 .toList();
     }
 
@@ -99,7 +101,8 @@ public class StatisticsPage {
     /** The data of the chart: each day, or the rows with the most sales. */
     public String chart() {
         boolean days = tab().equals("time");
-        List<FigureLine> shown = days ? rows().reversed() : rows().stream().limit(BARS_MAX).toList();
+        List<FigureLine> shown =
+                days ? rows().reversed() : rows().stream().limit(BARS_MAX).toList();
         JsonArrayBuilder series = JsonFactory.array().add(series("sold", shown, Measures::sold));
         if (!days) {
             series.add(series("stock", shown, Measures::stock)).add(series("way", shown, Measures::onTheWay));
@@ -130,8 +133,8 @@ public class StatisticsPage {
         if (by.equals("partner")) {
             return "/console/goods.xhtml?with=" + key;
         }
-        return "/console/numbers.xhtml?days=" + (isByMonths() ? TWELVE_MONTHS : days()) + (by.equals("region") ? "&tab=product&place=" : "&product=")
-                + key;
+        return "/console/numbers.xhtml?days=" + (isByMonths() ? TWELVE_MONTHS : days())
+                + (by.equals("region") ? "&tab=product&place=" : "&product=") + key;
     }
 
     public PlaceMap map() {
@@ -147,20 +150,33 @@ public class StatisticsPage {
 
     private List<FigureLine> read(String by) {
         GoodsOverviewQueries.Cut cut = new GoodsOverviewQueries.Cut(
-isByMonths() ? 0 : days(), BookPeriod.MONTHS_OF_A_YEAR,                pageAddress.text(pageAddress.page().equals("product") ? "id" : "product"),
+                isByMonths() ? 0 : days(),
+                BookPeriod.MONTHS_OF_A_YEAR,
+                pageAddress.text(pageAddress.page().equals("product") ? "id" : "product"),
                 pageAddress.text("place"));
         return switch (by) {
-            case "total" -> lines(goodsOverviewQueries.read(cut, BookGrouping.TOTAL), all -> all, all -> all).toList();
+            case "total" ->
+                lines(goodsOverviewQueries.read(cut, BookGrouping.TOTAL), all -> all, all -> all)
+                        .toList();
             case "product" ->
                 largestFirst(lines(
                         goodsOverviewQueries.byProduct(cut),
                         GoodsNameQueries.BatchProduct::id,
                         GoodsNameQueries.BatchProduct::name));
             case "partner" ->
-                largestFirst(
-                        lines(goodsOverviewQueries.read(cut, BookGrouping.PARTY), party -> party, party -> party.isEmpty() ? consolePageContext.say("stage.issued") : partyPlaceAndTimeWording.party(party)));
+                largestFirst(lines(
+                        goodsOverviewQueries.read(cut, BookGrouping.PARTY),
+                        party -> party,
+                        party -> party.isEmpty()
+                                ? consolePageContext.say("stage.issued")
+                                : partyPlaceAndTimeWording.party(party)));
             case "time" ->
-                lines(new TreeMap<>(goodsOverviewQueries.read(cut, isByMonths() ? BookGrouping.MONTH : BookGrouping.DAY)).descendingMap(), time -> "", time -> time)
+                lines(
+                                new TreeMap<>(goodsOverviewQueries.read(
+                                                cut, isByMonths() ? BookGrouping.MONTH : BookGrouping.DAY))
+                                        .descendingMap(),
+                                time -> "",
+                                time -> time)
                         .toList();
             default ->
                 largestFirst(lines(

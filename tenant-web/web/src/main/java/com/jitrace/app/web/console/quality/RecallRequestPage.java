@@ -1,6 +1,5 @@
 package com.jitrace.app.web.console.quality;
 
-import java.util.stream.Stream;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.supply.recall.RecallImpact;
 import com.jitrace.app.supply.recall.RecallNotice;
@@ -22,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Requests a recall in two steps: see its effect, then confirm it by typing. Another administrator decides. */
@@ -152,9 +152,11 @@ public class RecallRequestPage {
         new TreeMap<>(known.sold())
                 .forEach((region, items) -> lines.add(new FaultImpactWording.Line("– " + place(region), items)));
         lines.add(new FaultImpactWording.Line(consolePageContext.say("recalls.reach.held"), known.heldItems()));
-        byName(known.held().entrySet().stream()).forEach((name, items) -> lines.add(new FaultImpactWording.Line("– " + name, items)));
+        byName(known.held().entrySet().stream())
+                .forEach((name, items) -> lines.add(new FaultImpactWording.Line("– " + name, items)));
         lines.add(new FaultImpactWording.Line(consolePageContext.say("recalls.reach.on-the-way"), known.onTheWay()));
-        byName(known.shipped().entrySet().stream().map(leg -> Map.entry(leg.getKey().to(), leg.getValue())))
+        byName(known.shipped().entrySet().stream()
+                        .map(leg -> Map.entry(leg.getKey().to(), leg.getValue())))
                 .forEach((name, items) -> lines.add(new FaultImpactWording.Line("→ " + name, items)));
         lines.add(
                 new FaultImpactWording.Line(consolePageContext.say("recalls.reach.not-released"), known.notReleased()));

@@ -1,27 +1,28 @@
 package com.jitrace.app.web.rest.catalogue;
-import jakarta.ws.rs.DELETE;
-import jakarta.ws.rs.POST;
-import jakarta.ws.rs.GET;
-import com.jitrace.app.text.Texts;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.security.operation.RequiredApiScope;
-import com.jitrace.app.web.rest.RequestValidation;
-import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.goods.catalogue.ProductPriceService;
-import jakarta.ws.rs.Produces;
+
 import com.jitrace.app.goods.catalogue.Price;
-import jakarta.ws.rs.PathParam;
+import com.jitrace.app.goods.catalogue.ProductPriceService;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import java.math.BigDecimal;
+import java.util.Currency;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import com.jitrace.app.text.Language;
-import jakarta.inject.Inject;
-import java.util.Currency;
-import jakarta.ws.rs.Consumes;
-import java.math.BigDecimal;
-import com.jitrace.app.organisation.account.ApiKeyScope;
-import com.jitrace.app.organisation.account.Allowed;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** The prices by which a brand's reports value its goods. */
 @Path("products/{id}/price")
@@ -30,8 +31,11 @@ import com.jitrace.app.organisation.account.Allowed;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class ProductPricesResource {
     public record ProductPrice(
-            @Schema(description = "Of one item, with at most two decimals", required = true) Optional<BigDecimal> amount,
-            @Schema(description = "ISO 4217, like CNY; the same for all your products", required = true) Optional<String> currency) {}
+            @Schema(description = "Of one item, with at most two decimals", required = true)
+            Optional<BigDecimal> amount,
+
+            @Schema(description = "ISO 4217, like CNY; the same for all your products", required = true)
+            Optional<String> currency) {}
 
     @Inject
     private ProductPriceService productPriceService;
@@ -40,13 +44,17 @@ public class ProductPricesResource {
     @Operation(operationId = "getProductPrice", summary = "Read a product's price")
     public ProductPrice one(@PathParam("id") String id) {
         Price price = productPriceService.find(id).orElseThrow(RequestValidation::notFound);
-        return new ProductPrice(Optional.of(price.amount()), Optional.of(price.currency().getCurrencyCode()));
+        return new ProductPrice(
+                Optional.of(price.amount()), Optional.of(price.currency().getCurrencyCode()));
     }
 
     @POST
     @Consumes("application/json")
     @RequiredApiScope(ApiKeyScope.CATALOGUE)
-    @Operation(operationId = "setProductPrice", summary = "Set a product's price", description = "It values your goods in reports, and is neither published nor on the chain.")
+    @Operation(
+            operationId = "setProductPrice",
+            summary = "Set a product's price",
+            description = "It values your goods in reports, and is neither published nor on the chain.")
     public void set(@PathParam("id") String id, ProductPrice price) {
         BigDecimal amount = price.amount().orElseThrow(() -> RequestValidation.missing("amount"));
         Currency currency = Price.currency(RequestValidation.text(price.currency(), "currency"))

@@ -1,10 +1,9 @@
 package com.jitrace.app.web.rest.insight;
 
-import com.jitrace.app.insight.numbers.Measures;
-import com.jitrace.app.insight.numbers.BookPeriod;
 import com.jitrace.app.insight.numbers.BookGrouping;
-import java.math.BigDecimal;
+import com.jitrace.app.insight.numbers.BookPeriod;
 import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
+import com.jitrace.app.insight.numbers.Measures;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -17,7 +16,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import java.time.LocalDate;
+import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -37,19 +36,50 @@ public class StatisticsResource {
     private static final String USUAL_DAYS = "30";
 
     public record NumbersRow(
-            @Schema(description = "The region, party, product id, or the day or month in your time zone; empty where it is not known") String key,
-            @Schema(description = "Items in stock now, without opened ones") long stock,
+            @Schema(
+                    description =
+                            "The region, party, product id, or the day or month in your time zone; empty where it is not known")
+            String key,
+
+            @Schema(description = "Items in stock now, without opened ones")
+            long stock,
+
             @Schema(description = "Items on the way now") long onTheWay,
-            @Schema(description = "Those of them that are late") long late,
-            @Schema(description = "Items sold or opened in the period, less buyers' returns") long sold,
-            @Schema(description = "Consumers' checks in the period") long checks,
-            @Schema(description = "Items that the brand sent to partners or sold itself; by holder, also those from other partners") long shipped,
-            @Schema(description = "Only by holder: items that it sent to other partners") long passedOn,
-            @Schema(description = "Items that partners sent back to the brand") long returned,
-            @Schema(description = "Items whose hidden code was first used") long opened,
-            @Schema(description = "The different items that were checked") long checked,
-            @Schema(description = "Items checked outside the territory of a partner that is suspected of diversion") long diverted,
-            @Schema(description = "Of what was shipped, less what was passed on or returned, at the products' present prices") BigDecimal shippedValue,
+
+            @Schema(description = "Those of them that are late")
+            long late,
+
+            @Schema(description = "Items sold or opened in the period, less buyers' returns")
+            long sold,
+
+            @Schema(description = "Consumers' checks in the period")
+            long checks,
+
+            @Schema(
+                    description =
+                            "Items that the brand sent to partners or sold itself; by holder, also those from other partners")
+            long shipped,
+
+            @Schema(description = "Only by holder: items that it sent to other partners")
+            long passedOn,
+
+            @Schema(description = "Items that partners sent back to the brand")
+            long returned,
+
+            @Schema(description = "Items whose hidden code was first used")
+            long opened,
+
+            @Schema(description = "The different items that were checked")
+            long checked,
+
+            @Schema(description = "Items checked outside the territory of a partner that is suspected of diversion")
+            long diverted,
+
+            @Schema(
+                    description =
+                            "Of what was shipped, less what was passed on or returned, at the products' present prices")
+            BigDecimal shippedValue,
+
             @Schema(description = "Of the diverted items") BigDecimal divertedValue) {}
 
     @Inject
@@ -60,19 +90,25 @@ public class StatisticsResource {
     public List<NumbersRow> sums(
             @Parameter(description = "region, holder, product, day or month") @QueryParam("by") @DefaultValue("region")
                     String by,
-            @Parameter(description = "The period: so many days up to today, at most 366; 30 unless months is given") @QueryParam("days") @DefaultValue("") String days,
-            @Parameter(description = "In place of days: so many calendar months up to the present one, at most 12") @QueryParam("months") @DefaultValue("") String months,
+            @Parameter(description = "The period: so many days up to today, at most 366")
+                    @QueryParam("days")
+                    @DefaultValue(USUAL_DAYS)
+                    String days,
+            @Parameter(description = "In place of days: so many calendar months up to the present one, at most 12")
+                    @QueryParam("months")
+                    @DefaultValue("")
+                    String months,
             @Parameter(description = "Only the product with this id") @QueryParam("product") @DefaultValue("")
                     String product,
             @Parameter(description = "Only this country or region, like DE or DE-HH")
                     @QueryParam("place")
                     @DefaultValue("")
                     String place) {
-        if (!days.isEmpty() && !months.isEmpty()) {
+        if (!days.equals(USUAL_DAYS) && !months.isEmpty()) {
             throw RequestValidation.refuse("FIELD_FORM", "Give either \"days\" or \"months\", not both.");
         }
         GoodsOverviewQueries.Cut cut = new GoodsOverviewQueries.Cut(
-                months.isEmpty() ? upTo(DAYS_MAX, "days", days.isEmpty() ? USUAL_DAYS : days) : 0,
+                months.isEmpty() ? upTo(DAYS_MAX, "days", days) : 0,
                 months.isEmpty() ? 0 : upTo(BookPeriod.MONTHS_OF_A_YEAR, "months", months),
                 product,
                 place.toUpperCase(Locale.ROOT));
@@ -91,7 +127,8 @@ public class StatisticsResource {
     private static int upTo(int most, String parameter, String written) {
         int number = PageParameters.number(parameter, written, 1);
         if (number > most) {
-            throw RequestValidation.refuse("FIELD_FORM", "The parameter \"" + parameter + "\" must be at most " + most + ".");
+            throw RequestValidation.refuse(
+                    "FIELD_FORM", "The parameter \"" + parameter + "\" must be at most " + most + ".");
         }
         return number;
     }
@@ -104,6 +141,20 @@ public class StatisticsResource {
     }
 
     private static NumbersRow row(String key, Measures sum) {
-        return new NumbersRow(key, sum.stock(), sum.onTheWay(), sum.late(), sum.sold(), sum.checks(), sum.shipped(), sum.passedOn(), sum.returned(), sum.opened(), sum.checked(), sum.diverted(), sum.shippedValue(), sum.divertedValue());
+        return new NumbersRow(
+                key,
+                sum.stock(),
+                sum.onTheWay(),
+                sum.late(),
+                sum.sold(),
+                sum.checks(),
+                sum.shipped(),
+                sum.passedOn(),
+                sum.returned(),
+                sum.opened(),
+                sum.checked(),
+                sum.diverted(),
+                sum.shippedValue(),
+                sum.divertedValue());
     }
 }

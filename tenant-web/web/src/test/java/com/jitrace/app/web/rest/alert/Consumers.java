@@ -20,18 +20,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Checks items as consumers do, each from a network of their own. */
-final class Consumers {
+public final class Consumers {
     private final TestApplication application = TestApplication.running();
     private final Set<Integer> sourceHashes = new HashSet<>();
     private final OrganisationId brand;
     private int networks;
 
-    Consumers(TestBrand brand) {
+    public Consumers(TestBrand brand) {
         this.brand = brand.organisation.id();
     }
 
     /** Hashes of networks are short, and two networks that share one have one voice. */
-    String network() {
+    public String network() {
         DerivedKeys keys = application
                 .the(Databases.class)
                 .inTransaction(brand, () -> application.the(Keyring.class).derived(brand));
@@ -42,7 +42,7 @@ final class Consumers {
     }
 
     /** As on the page: first without a place, then with each of these. Returns the last verdict. */
-    Verdict check(Batch batch, int item, String address, CheckLocation... places) {
+    public Verdict check(Batch batch, int item, String address, CheckLocation... places) {
         CheckVisitorData phone = new CheckVisitorData(address, "Mozilla/5.0 (phone)", true);
         return Stream.concat(Stream.of(CheckLocation.NONE), Stream.of(places))
                 .map(place ->

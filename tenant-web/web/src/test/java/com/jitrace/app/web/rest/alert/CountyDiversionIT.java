@@ -2,10 +2,8 @@ package com.jitrace.app.web.rest.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.channel.flow.DivertedItemQueries;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -14,9 +12,6 @@ import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.TestBrand;
 import jakarta.json.JsonObject;
-import java.time.LocalDate;
-import java.time.YearMonth;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -172,15 +167,9 @@ class CountyDiversionIT {
     }
 
     private List<String> diverted() {
-        LocalDate today = LocalDate.ofInstant(APPLICATION.clock().instant(), ZoneOffset.UTC);
-        return APPLICATION
-                .the(Databases.class)
-                .readOnly(
-                        BRAND.organisation.id(),
-                        () -> APPLICATION.the(DivertedItemQueries.class).byMonth(today.minusYears(1), today))
-                .stream()
-                .filter(row -> row.productId().equals(product) && row.month().equals(YearMonth.from(today)))
-                .map(row -> row.party() + " " + row.items())
+        return BRAND.user.list("numbers?by=holder&product=" + product).stream()
+                .filter(row -> row.getInt("diverted") > 0)
+                .map(row -> row.getString("key") + " " + row.getInt("diverted"))
                 .toList();
     }
 

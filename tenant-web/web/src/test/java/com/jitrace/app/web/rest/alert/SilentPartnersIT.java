@@ -1,7 +1,5 @@
 package com.jitrace.app.web.rest.alert;
 
-import java.util.stream.Collectors;
-import com.jitrace.app.insight.numbers.BookGrouping;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.AlertFilter;
@@ -16,6 +14,7 @@ import com.jitrace.app.consumer.report.ProblemReportService;
 import com.jitrace.app.consumer.report.ReportedVerdict;
 import com.jitrace.app.consumer.verification.AuthorisedShopFinder;
 import com.jitrace.app.consumer.verification.VerdictWording;
+import com.jitrace.app.insight.numbers.BookGrouping;
 import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.site.Site;
@@ -32,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -338,12 +338,23 @@ class SilentPartnersIT {
     }
 
     private Map<String, String> numbers() {
-        return BRAND.organisation.as(
-                Role.BRAND_USER,
-                () -> APPLICATION
-                        .the(GoodsOverviewQueries.class)
-                        .read(new GoodsOverviewQueries.Cut(30, product, ""), BookGrouping.PLACE)).entrySet().stream()
-.collect(Collectors.toMap(Map.Entry::getKey, row -> "stock %d, on the way %d, late %d, checks %d".formatted(row.getValue().stock(), row.getValue().onTheWay(), row.getValue().late(), row.getValue().checks())));
+        return BRAND
+                .organisation
+                .as(
+                        Role.BRAND_USER,
+                        () -> APPLICATION
+                                .the(GoodsOverviewQueries.class)
+                                .read(new GoodsOverviewQueries.Cut(30, product, ""), BookGrouping.PLACE))
+                .entrySet()
+                .stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey,
+                        row -> "stock %d, on the way %d, late %d, checks %d"
+                                .formatted(
+                                        row.getValue().stock(),
+                                        row.getValue().onTheWay(),
+                                        row.getValue().late(),
+                                        row.getValue().checks())));
     }
 
     private List<JsonObject> alerts() {

@@ -161,7 +161,9 @@ final class Books {
             }
             default -> goods.forEach(item -> enter(step, item));
         }
-        correctable = Optional.of(step).filter(last -> Set.of(Act.SHIP, Act.SELL, Act.DEALER_SALE, Act.DEALER_RETURN).contains(last.act()));
+        correctable = Optional.of(step)
+                .filter(last -> Set.of(Act.SHIP, Act.SELL, Act.DEALER_SALE, Act.DEALER_RETURN)
+                        .contains(last.act()));
     }
 
     private void enter(Step step, ModelItem item) {
@@ -194,9 +196,9 @@ final class Books {
                 item.addressee = item.soldByDealer ? Party.DEALER : Party.NOBODY;
             }
             case DEALER_RETURN -> {
- item.leaveFor(Party.BRAND);
- item.arriveAt(Party.BRAND);
-}
+                item.leaveFor(Party.BRAND);
+                item.arriveAt(Party.BRAND);
+            }
             case DEALER_SALE -> {
                 item.arriveAt(Party.BRAND);
                 sell(item);

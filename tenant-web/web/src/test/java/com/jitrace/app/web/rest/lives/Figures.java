@@ -1,10 +1,11 @@
 package com.jitrace.app.web.rest.lives;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-import java.util.Map;
-import java.util.List;
+
 import jakarta.json.JsonObject;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What each party has got, sent on, given back, sold and still has, over all stories of a company. The keys are like "SHOP sold". */
 final class Figures {
@@ -43,9 +44,11 @@ final class Figures {
 
     static Map<String, Integer> shown(Company company, Kind kind) {
         Map<String, Integer> figures = new TreeMap<>();
-        for (JsonObject row : company.brand.admin.list("numbers?by=holder&product=" + company.batch(kind).product())) {
+        for (JsonObject row : company.brand.admin.list(
+                "numbers?by=holder&product=" + company.batch(kind).product())) {
             Party party = company.party(row.getString("key"));
-            Stream.of("shipped", "passedOn", "returned", "sold").forEach(measure -> figures.put(party + " " + measure, row.getInt(measure)));
+            Stream.of("shipped", "passedOn", "returned", "sold")
+                    .forEach(measure -> figures.put(party + " " + measure, row.getInt(measure)));
             figures.put(party + " unsold", row.getInt("stock") + row.getInt("onTheWay"));
         }
         figures.values().removeIf(items -> items == 0);

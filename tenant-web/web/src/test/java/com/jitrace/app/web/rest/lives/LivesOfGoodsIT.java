@@ -42,7 +42,9 @@ class LivesOfGoodsIT {
             failWithAShortStory(seed, List.copyOf(failed.values()));
         }
         for (Kind kind : List.of(Kind.MOTOR, Kind.CHARGER)) {
-            assertThat(Figures.shown(telling.company, kind)).as("the figures for %s", kind).isEqualTo(Figures.inBooks(telling.lives, kind));
+            assertThat(Figures.shown(telling.company, kind))
+                    .as("the figures for %s", kind)
+                    .isEqualTo(Figures.inBooks(telling.lives, kind));
         }
         aSaleThatOnlyTheBooksHaveIsNoticed(telling.lives, audit);
         telling.company.brand.assertRebuildsTheSame();
