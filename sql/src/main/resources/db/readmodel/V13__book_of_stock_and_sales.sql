@@ -26,6 +26,9 @@ CREATE TABLE rm_opened (
 
 ALTER TABLE rm_holding ADD COLUMN opened INT NOT NULL DEFAULT 0;
 
+-- Tells whether a partner has ever recorded a receipt.
+ALTER TABLE rm_shipment ADD KEY rm_shipment_arrival (addressee, arrived_at);
+
 -- The sales stay in sight, at noon of their day, until the read model has been built again with shipments, sellers and openings.
 INSERT INTO rm_flow (quarter_hour, ref, source, target, place, product_id, items)
 SELECT epoch_day * 96 + 48, ref, custodian, 'sold', place, product_id, items FROM rm_sale;

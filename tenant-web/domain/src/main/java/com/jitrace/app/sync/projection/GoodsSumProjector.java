@@ -45,7 +45,8 @@ final class GoodsSumProjector {
         }
         Flow source = flows.computeIfAbsent(from, group -> new Flow());
         source.left += before.count();
-        source.arrived |= to.custodian().equals(from.addressee());
+        source.arrived |=
+                to.custodian().equals(from.addressee()) && !to.status().equals(ItemState.SOLD);
         source.opened -= opened;
         Flow target = flows.computeIfAbsent(to, group -> new Flow());
         target.joined += before.count();

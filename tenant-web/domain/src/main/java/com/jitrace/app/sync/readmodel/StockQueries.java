@@ -18,11 +18,12 @@ public class StockQueries {
         this.session = session;
     }
 
-    /** The condition that the party in this column has held goods, which it does only by a receipt or release of its own. */
+    /** The condition that the party in this column has held goods by a receipt or release of its own. Sold goods say nothing: they also name silent dealers. */
     public static Sql hasHeldGoods(String partyColumn) {
-        return Sql.of("(EXISTS (SELECT 1 FROM rm_holding held WHERE held.addressee = '' AND held.custodian = "
-                + partyColumn + ")" + " OR EXISTS (SELECT 1 FROM rm_shipment sent WHERE sent.custodian = " + partyColumn
-                + "))");
+        return Sql.of("""
+                (EXISTS (SELECT 1 FROM rm_holding held WHERE held.addressee = '' AND held.custodian = @ AND held.status <> 'sold')
+                  OR EXISTS (SELECT 1 FROM rm_shipment sent WHERE sent.custodian = @)
+                  OR EXISTS (SELECT 1 FROM rm_shipment got WHERE got.addressee = @ AND got.arrived_at > 0))""".replace("@", partyColumn));
     }
 
     /**

@@ -36,9 +36,7 @@ class GoodsOverviewQueriesTest {
                         "FR-ARA",
                         new Measures(Map.of(Measure.IN_STOCK, 30L, Measure.ON_THE_WAY, 10L)),
                         "DE-HH",
-                        atShop,
-                        "DE",
-                        shipped));
+                        atShop.plus(shipped)));
         assertThat(wine.asBrand(() -> goodsOverviewQueries.read(month, BookGrouping.PARTY)))
                 .containsEntry(wine.shop().party(wine.brand()), atShopOrComing.plus(shipped));
         assertThat(wine.asBrand(() -> goodsOverviewQueries.byProduct(month)).values())

@@ -32,7 +32,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 public class ProductPricesResource {
     public record ProductPrice(
             @Schema(description = "Of one item, with at most two decimals", required = true)
-            Optional<BigDecimal> amount,
+            Optional<Double> amount,
 
             @Schema(description = "ISO 4217, like CNY; the same for all your products", required = true)
             Optional<String> currency) {}
@@ -45,7 +45,8 @@ public class ProductPricesResource {
     public ProductPrice one(@PathParam("id") String id) {
         Price price = productPriceService.find(id).orElseThrow(RequestValidation::notFound);
         return new ProductPrice(
-                Optional.of(price.amount()), Optional.of(price.currency().getCurrencyCode()));
+                Optional.of(price.amount().doubleValue()),
+                Optional.of(price.currency().getCurrencyCode()));
     }
 
     @POST
@@ -56,7 +57,10 @@ public class ProductPricesResource {
             summary = "Set a product's price",
             description = "It values your goods in reports, and is neither published nor on the chain.")
     public void set(@PathParam("id") String id, ProductPrice price) {
-        BigDecimal amount = price.amount().orElseThrow(() -> RequestValidation.missing("amount"));
+        BigDecimal amount = price.amount()
+                .filter(Double::isFinite)
+                .map(BigDecimal::valueOf)
+                .orElseThrow(() -> RequestValidation.missing("amount"));
         Currency currency = Price.currency(RequestValidation.text(price.currency(), "currency"))
                 .orElseThrow(() -> RequestValidation.wrongForm("currency", "an ISO 4217 code, like CNY"));
         store(id, Optional.of(new Price(amount, currency)));
