@@ -54,7 +54,7 @@ public final class SignInForm {
         assertThat(answer.headers().firstValue("Location"))
                 .as("%s %s", answer.statusCode(), answer.body())
                 .hasValueSatisfying(
-                        to -> assertThat(to).containsPattern("/console/(home|start|receive|search)\\.xhtml$"));
+                        to -> assertThat(to).containsPattern("/console/(home|start|receive|search|dealers)\\.xhtml$"));
         return answer;
     }
 

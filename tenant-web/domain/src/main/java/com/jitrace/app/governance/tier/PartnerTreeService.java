@@ -47,6 +47,7 @@ public class PartnerTreeService {
      * @param regions of its authorisations that have not ended; none when the partnership is over
      * @param territory its areas at present, down to cities and counties
      * @param items that it holds or expects; only a brand sees them, others get 0
+     * @param opened further items that are with it on record, but count as sold
      * @param joined whether it has an account
      * @param parentName "" unless the parent is in the same list
      * @param details only a brand sees them
@@ -62,6 +63,7 @@ public class PartnerTreeService {
             boolean admitsOthers,
             long sites,
             long items,
+            long opened,
             boolean joined,
             Receipts receipts,
             PartnershipState state,
@@ -261,6 +263,7 @@ public class PartnerTreeService {
             Map<String, PartnerTerritory> territories = territoryQueries.byParty(given);
             Map<String, Long> sites = partnerStatisticsQueries.siteCountsOf(parties);
             Map<String, Long> items = channel.isOwn() ? partnerStockQueries.itemsHeldBy(parties) : Map.of();
+            Map<String, Long> opened = channel.isOwn() ? partnerStockQueries.openedHeldBy(parties) : Map.of();
             Function<String, Receipts> receipts = receipts(parties);
             Set<String> codeReaders = partnershipRepository.codeReadersAmong(parties);
             return entries.stream()
@@ -286,6 +289,7 @@ public class PartnerTreeService {
                                 own.stream().anyMatch(auth -> auth.acts().contains("authorise")),
                                 sites.getOrDefault(party, 0L),
                                 items.getOrDefault(party, 0L),
+                                opened.getOrDefault(party, 0L),
                                 joined.getOrDefault(party, 0L) > 0,
                                 receipts.apply(party),
                                 listed ? PartnershipState.ACTIVE : states.apply(party),

@@ -43,17 +43,27 @@ public class PartnerStockQueries {
 
     /** The number of items that are neither sold nor opened, by the party that has or expects them. */
     public Map<String, Long> itemsByHolder() {
-        return itemsByHolder(Sql.of("TRUE"));
+        return byHolder("items - opened", Sql.of("TRUE"));
     }
 
     /** The same for some parties. */
     public Map<String, Long> itemsHeldBy(Collection<String> parties) {
-        return itemsByHolder(Sql.of("addressee IN (?) OR addressee = '' AND custodian IN (?)", parties, parties));
+        return byHolder("items - opened", isHeldBy(parties));
     }
 
-    private Map<String, Long> itemsByHolder(Sql condition) {
+    /** The opened items that are still with these parties on record. */
+    public Map<String, Long> openedHeldBy(Collection<String> parties) {
+        return byHolder("opened", isHeldBy(parties));
+    }
+
+    private static Sql isHeldBy(Collection<String> parties) {
+        return Sql.of("addressee IN (?) OR addressee = '' AND custodian IN (?)", parties, parties);
+    }
+
+    private Map<String, Long> byHolder(String items, Sql condition) {
         return Sql.of(
-                        "SELECT IF(addressee = '', custodian, addressee), SUM(items - opened) FROM rm_holding WHERE status = 'released' AND (?) GROUP BY 1",
+                        "SELECT IF(addressee = '', custodian, addressee), SUM(" + items
+                                + ") FROM rm_holding WHERE status = 'released' AND (?) GROUP BY 1",
                         condition)
                 .sums(session);
     }

@@ -69,8 +69,11 @@ public class PartnerTreeResource {
 
             long sites,
 
-            @Schema(description = "That it holds or expects; 0 in a distributor's list")
+            @Schema(description = "That it holds or expects on record; 0 in a distributor's list")
             long items,
+
+            @Schema(description = "Those of them that were opened, and so count as sold")
+            long opened,
 
             @Schema(description = "Whether it has an account")
             boolean joined,
@@ -168,7 +171,8 @@ public class PartnerTreeResource {
                         row.regions(),
                         row.territory(),
                         row.sites(),
-                        row.items(),
+                        row.items() + row.opened(),
+                        row.opened(),
                         row.joined(),
                         row.state(),
                         row.readsCodes(),

@@ -159,7 +159,8 @@ class YearOfDealersIT {
                 .containsAllEntriesOf(stock);
         assertThat(year.brand.admin.list("tiers"))
                 .isNotEmpty()
-                .allSatisfy(row -> assertThat((long) row.getInt("items")).isEqualTo(stock.get(row.getString("party"))));
+                .allSatisfy(row -> assertThat((long) row.getInt("items") - row.getInt("opened"))
+                        .isEqualTo(stock.get(row.getString("party"))));
 
         String product = year.products.getFirst();
         JsonObject reach = year.brand
