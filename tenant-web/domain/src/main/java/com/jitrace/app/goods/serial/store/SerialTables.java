@@ -12,7 +12,7 @@ class SerialTables implements TableOwner {
     @Override
     public List<DatabaseTable> tables() {
         return List.of(
-                DatabaseTable.ofOrganisation("linked_batch").versioned(),
+                DatabaseTable.ofOrganisation("linked_batch").exported().versioned(),
                 DatabaseTable.ofOrganisation("linked_code").exported(),
                 DatabaseTable.ofOrganisation("serial_adoption").exported().versioned(),
                 DatabaseTable.ofOrganisation("serial_block"),
