@@ -137,28 +137,29 @@ class RecalledSaleFinder {
                 .filter(recall -> !recall.inForce().isEmpty());
     }
 
-    private BitSet soldBy(List<String> authors, String ref, BitSet recalled) {
-        BitSet sold = new BitSet();
+    private Map<String, BitSet> soldBySeller(String ref, BitSet recalled) {
+        Map<String, BitSet> sold = new HashMap<>();
         readModelQueries.runs(ref, recalled.nextSetBit(0), recalled.length() - 1).stream()
-                .filter(run -> run.state().status().equals(ItemState.SOLD)
-                        && authors.contains(run.state().custodian()))
-                .forEach(run -> sold.set(run.first(), run.last() + 1));
-        sold.and(recalled);
+                .filter(run -> run.state().status().equals(ItemState.SOLD))
+                .forEach(run -> sold.computeIfAbsent(run.state().custodian(), seller -> new BitSet())
+                        .set(run.first(), run.last() + 1));
+        sold.values().forEach(items -> items.and(recalled));
         return sold;
     }
 
     /** An item that came back and was sold again counts by its last sale. */
     private void find(long recall, String ref, BitSet recalled, String party, List<Found> found, int rowsMax) {
-        List<String> authors = List.of(
-                party, readModelQueries.batch(ref).map(CertifiedBatch::brand).orElse(party));
-        BitSet open = soldBy(authors, ref, recalled);
-        if (open.isEmpty() || found.size() >= rowsMax) {
+        Map<String, BitSet> sold = soldBySeller(ref, recalled);
+        if (sold.isEmpty() || found.size() >= rowsMax) {
             return;
         }
+        List<String> authors = List.of(
+                party, readModelQueries.batch(ref).map(CertifiedBatch::brand).orElse(party));
         saleQueries
-                .of(authors, ref, open.nextSetBit(0), open.length() - 1)
-                .takeWhile(sale -> !open.isEmpty() && found.size() < rowsMax)
+                .of(authors, ref, recalled.nextSetBit(0), recalled.length() - 1)
+                .takeWhile(sale -> found.size() < rowsMax)
                 .forEach(sale -> {
+                    BitSet open = sold.getOrDefault(sale.seller(), new BitSet());
                     for (int first = open.nextSetBit(sale.firstIndex());
                             first >= 0 && first <= sale.lastIndex();
                             first = open.nextSetBit(first)) {

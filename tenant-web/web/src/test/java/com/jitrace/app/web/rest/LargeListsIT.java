@@ -83,7 +83,7 @@ class LargeListsIT {
                 SELECT ref, k * 20, k * 20 + 19, 'released', holder, '', 'DE-HH', '' FROM %1$s;
                 INSERT INTO rm_event (leaf_index, part, ref, first_index, last_index, act, author, region, height, block_time)
                 SELECT 1000000 + i, 0, ref, k * 20, k * 20 + 19, 'receive', holder, 'DE-HH', 1, i FROM %1$s;
-                INSERT INTO rm_holding
+                INSERT INTO rm_holding (ref, custodian, addressee, place, status, product_id, items, since, due, usual_millis)
                 SELECT ref, holder, '', 'DE-HH', 'released', product, 20, i, 0, 0 FROM %1$s""".formatted(groups);
         APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> {
             Stream.of(steps.split(";")).forEach(step -> Sql.of(step).execute(session));

@@ -211,6 +211,14 @@ final class Probes {
     static final List<Probe> ALL = List.of(
             get("/api/v1/products/{id}", Kind.PRODUCT),
             get("/api/v1/products/{id}/versions", Kind.PRODUCT),
+            new Probe(
+                    "POST",
+                    "/api/v1/products/{id}/price",
+                    "/api/v1/products/ID/price",
+                    JSON,
+                    "{\"amount\":1,\"currency\":\"CNY\"}",
+                    Kind.PRODUCT),
+            new Probe("DELETE", "/api/v1/products/{id}/price", "/api/v1/products/ID/price", JSON, "", Kind.PRODUCT),
             new Probe("DELETE", "/api/v1/products/{id}", "/api/v1/products/ID", JSON, "", Kind.PRODUCT),
             post("/api/v1/products", "{\"gtin\":\"OWN-NUMBER\",\"name\":\"x\",\"pictures\":[\"ID\"]}", Kind.PICTURE),
             post(

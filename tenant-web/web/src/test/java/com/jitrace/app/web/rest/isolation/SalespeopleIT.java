@@ -226,7 +226,7 @@ class SalespeopleIT {
         String token = brand.admin
                 .record(
                         "tiers",
-                        Body.of("name", "总代商贸")
+                        Body.of("name", "一级批发行")
                                 .and("preset", "DISTRIBUTOR")
                                 .and("places", List.of("汕头市"))
                                 .and("login", login("top"))
@@ -241,7 +241,7 @@ class SalespeopleIT {
 
         assertThat(APPLICATION.as(anna, ownDealerService::dealers))
                 .map(PartnerDirectoryEntry::name)
-                .containsExactlyInAnyOrder("总代商贸", "街角小店");
+                .containsExactlyInAnyOrder("一级批发行", "街角小店");
     }
 
     @Test
