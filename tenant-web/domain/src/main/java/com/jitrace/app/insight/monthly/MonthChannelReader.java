@@ -34,7 +34,8 @@ record MonthChannelReader(
     record ChannelSums(
             Map<String, PlaceScans> regions, Map<String, PlaceScans> cities, Map<String, Diversion> diversions) {}
 
-    ChannelSums sums(Language language) {
+    /** @param partners their figures in the book, whose count of diverted items the report has everywhere */
+    ChannelSums sums(Map<String, MonthlyReport.PartnerTrade> partners, Language language) {
         FilteredCheckTotalQueries channels = channelQueriesFactory.create(
                 new ChannelMapFilter(month.lengthOfMonth(), "", "", ""),
                 month.atEndOfMonth().toEpochDay());
@@ -56,7 +57,14 @@ record MonthChannelReader(
                 regions,
                 cities,
                 channels.partners().stream()
-                        .collect(Collectors.toMap(PartnerDiversionRank::party, rank -> diversion(rank, language))));
+                        .collect(Collectors.toMap(
+                                PartnerDiversionRank::party,
+                                rank -> diversion(
+                                        rank,
+                                        partners.getOrDefault(rank.party(), MonthlyReport.PartnerTrade.NONE)
+                                                .measures()
+                                                .diverted(),
+                                        language))));
     }
 
     private static Map<String, PlaceScans> sums(List<MonthlyCheckCount> checks, List<PlaceCheckTotal> outside) {
@@ -67,9 +75,9 @@ record MonthChannelReader(
         return sums;
     }
 
-    private static Diversion diversion(PartnerDiversionRank rank, Language language) {
+    private static Diversion diversion(PartnerDiversionRank rank, long diverted, Language language) {
         return new Diversion(
-                rank.outside().items(),
+                diverted,
                 rank.percent(),
                 rank.topAreas().stream()
                         .map(area -> Regions.name(area, language))

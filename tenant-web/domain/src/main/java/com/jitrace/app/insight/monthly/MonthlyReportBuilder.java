@@ -126,10 +126,10 @@ class MonthlyReportBuilder {
                     lines(partnerNames, now.partners(), before.partners(), PartnerTrade.NONE, BY_CASES),
                     cases(now.alerts(), before.alerts(), text),
                     channels(
-                            monthChannelQueriesFactory.create(month, zone).sums(text.language()),
+                            monthChannelQueriesFactory.create(month, zone).sums(now.partners(), text.language()),
                             monthChannelQueriesFactory
                                     .create(month.minusMonths(1), zone)
-                                    .sums(text.language()),
+                                    .sums(before.partners(), text.language()),
                             partnerNames,
                             text));
         });

@@ -35,6 +35,7 @@ final class BlockChanges {
     private final UnitRepository unitRepository;
     private final GoodsSumProjector sums;
     private final GoodsFlowProjector book;
+    private final SaleTimes saleTimes;
     private final NotesForLaterEntries notes = new NotesForLaterEntries();
     private final List<ItemJourneyStep> steps = new ArrayList<>();
     private final Map<String, Boolean> ownBatches = new HashMap<>();
@@ -50,7 +51,9 @@ final class BlockChanges {
             ItemEventRepository itemEventRepository,
             ReadModelQueries readModelQueries,
             ItemRunTableRepository itemRunTableRepository,
-            UnitRepository unitRepository) {
+            UnitRepository unitRepository,
+            SaleTimes saleTimes) {
+        this.saleTimes = saleTimes;
         this.projectionRepository = projectionRepository;
         this.sums = new GoodsSumProjector(projectionRepository, shipmentRepository, batchLotAndProductQueries);
         this.batchLotAndProductQueries = batchLotAndProductQueries;
@@ -73,6 +76,10 @@ final class BlockChanges {
 
     GoodsFlowProjector book() {
         return book;
+    }
+
+    SaleTimes saleTimes() {
+        return saleTimes;
     }
 
     NotesForLaterEntries notes() {
@@ -176,7 +183,7 @@ final class BlockChanges {
             this.unitRepository = unitRepository;
         }
 
-        BlockChanges create() {
+        BlockChanges create(SaleTimes saleTimes) {
             return new BlockChanges(
                     projectionRepository,
                     shipmentRepository,
@@ -184,7 +191,8 @@ final class BlockChanges {
                     itemEventRepository,
                     readModelQueries,
                     itemRunTableRepository,
-                    unitRepository);
+                    unitRepository,
+                    saleTimes);
         }
     }
 }

@@ -23,6 +23,7 @@ class BlockProjection {
     private final QueryCache cache;
     private final PartnershipRepository partnershipRepository;
     private final BlockProjector.Factory blockWriterFactory;
+    private final SaleTimeReader saleTimeReader;
 
     @Inject
     BlockProjection(
@@ -31,7 +32,8 @@ class BlockProjection {
             EventPublisher eventPublisher,
             QueryCache cache,
             PartnershipRepository partnershipRepository,
-            BlockProjector.Factory blockWriterFactory) {
+            BlockProjector.Factory blockWriterFactory,
+            SaleTimeReader saleTimeReader) {
         this.cache = cache;
         this.readModelQueries = readModelQueries;
         this.outbox = outbox;
@@ -39,6 +41,7 @@ class BlockProjection {
 
         this.partnershipRepository = partnershipRepository;
         this.blockWriterFactory = blockWriterFactory;
+        this.saleTimeReader = saleTimeReader;
     }
 
     /** Call it when another web node has applied blocks, so that this one does not answer from what it cached before them. */
@@ -61,7 +64,9 @@ class BlockProjection {
         for (BlockEntrySlice block : blocks) {
             eventPublisher.publishBlock(
                     block.height(),
-                    blockWriterFactory.create(readModelQueries, slice, block).write());
+                    blockWriterFactory
+                            .create(readModelQueries, slice, block, saleTimeReader.read(List.of(block)))
+                            .write());
             List<String> ours = block.entries().stream()
                     .filter(line -> line.place() == 0 && slice.own().contains(line.author()))
                     .map(line -> line.batch().batchId())

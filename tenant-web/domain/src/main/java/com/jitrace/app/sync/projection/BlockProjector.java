@@ -78,7 +78,8 @@ final class BlockProjector {
             UnitRepository unitRepository,
             ReadModelQueries readModelQueries,
             ChainVisibility slice,
-            BlockEntrySlice block) {
+            BlockEntrySlice block,
+            SaleTimes saleTimes) {
         this.projectionRepository = projectionRepository;
         this.brandOwnKeyOnChain = brandOwnKeyOnChain;
         this.partQueries = partQueries;
@@ -88,7 +89,7 @@ final class BlockProjector {
 
         this.slice = slice;
         this.block = block;
-        this.rows = blockRowsFactory.create();
+        this.rows = blockRowsFactory.create(saleTimes);
     }
 
     /** Returns an event for each entry that concerns the organisation. */
@@ -381,7 +382,8 @@ final class BlockProjector {
             this.unitRepository = unitRepository;
         }
 
-        BlockProjector create(ReadModelQueries readModelQueries, ChainVisibility slice, BlockEntrySlice block) {
+        BlockProjector create(
+                ReadModelQueries readModelQueries, ChainVisibility slice, BlockEntrySlice block, SaleTimes saleTimes) {
             return new BlockProjector(
                     blockRowsFactory,
                     projectionRepository,
@@ -390,7 +392,8 @@ final class BlockProjector {
                     unitRepository,
                     readModelQueries,
                     slice,
-                    block);
+                    block,
+                    saleTimes);
         }
     }
 }

@@ -41,6 +41,7 @@ class ReadModelRebuildTask implements ScheduledTask {
     private final PartnershipRepository partnershipRepository;
     private final CodeBatchIssuerRepository codeBatchIssuerRepository;
     private final BlockProjector.Factory blockWriterFactory;
+    private final SaleTimeReader saleTimeReader;
     private final ProjectionRepository projectionRepository;
     private final ReadModelRebuildRepository readModelRebuildRepository;
     private final EntryRecipientRepository entryRecipientRepository;
@@ -54,6 +55,7 @@ class ReadModelRebuildTask implements ScheduledTask {
             PartnershipRepository partnershipRepository,
             CodeBatchIssuerRepository codeBatchIssuerRepository,
             BlockProjector.Factory blockWriterFactory,
+            SaleTimeReader saleTimeReader,
             ProjectionRepository projectionRepository,
             ReadModelRebuildRepository readModelRebuildRepository,
             EntryRecipientRepository entryRecipientRepository) {
@@ -65,6 +67,7 @@ class ReadModelRebuildTask implements ScheduledTask {
         this.partnershipRepository = partnershipRepository;
         this.codeBatchIssuerRepository = codeBatchIssuerRepository;
         this.blockWriterFactory = blockWriterFactory;
+        this.saleTimeReader = saleTimeReader;
         this.projectionRepository = projectionRepository;
         this.readModelRebuildRepository = readModelRebuildRepository;
         this.entryRecipientRepository = entryRecipientRepository;
@@ -131,8 +134,10 @@ class ReadModelRebuildTask implements ScheduledTask {
             List<BlockEntrySlice> blocks = due.blocks().stream()
                     .filter(block -> block.height() <= last)
                     .toList();
-            spare.inTransaction(() -> blocks.forEach(block ->
-                    blockWriterFactory.create(readModelQueries, slice, block).write()));
+            SaleTimes saleTimes = databases.readOnly(organisation, () -> saleTimeReader.read(blocks));
+            spare.inTransaction(() -> blocks.forEach(block -> blockWriterFactory
+                    .create(readModelQueries, slice, block, saleTimes)
+                    .write()));
             if (blocks.isEmpty()) {
                 return height;
             }

@@ -11,7 +11,9 @@ import com.jitrace.chain.entry.EventPlace;
 import com.jitrace.chain.entry.MovementStatement;
 import com.jitrace.chain.entry.ObserveStatement;
 import com.jitrace.chain.entry.OwnerClaimStatement;
+import com.jitrace.chain.entry.SellStatement;
 import java.util.List;
+import java.util.Optional;
 
 /** Enters what one statement does to items into the sums of goods and the book of stock and sales. */
 record StatementBookkeeper(BlockChanges rows, ChainVisibility slice, EntryPosition line) {
@@ -46,19 +48,31 @@ record StatementBookkeeper(BlockChanges rows, ChainVisibility slice, EntryPositi
     /** Notes when the record happened that this correction takes back, also for the order that may complete it. */
     void corrects(List<ItemJourneyStep> corrected) {
         corrected.stream().findFirst().ifPresent(step -> {
-            rows.notes().noteCorrectedTime(line.leaf(), step.happenedAt());
-            rows.notes().noteCorrectedTime(line.leaf() + 1, step.happenedAt());
+            long at = rows.saleTimes().of(step);
+            rows.notes().noteCorrectedTime(line.leaf(), at);
+            rows.notes().noteCorrectedTime(line.leaf() + 1, at);
         });
     }
 
     private GoodsFlowProjector.Booking booking() {
-        long at = line.statement() instanceof MovementStatement movement
-                ? movement.details().at().orElse(line.time())
-                : line.time();
+        long at = happenedAt();
         return line.statement() instanceof CorrectStatement || StepOnBehalf.isRestoration(line)
                 ? new GoodsFlowProjector.Booking(
                         rows.notes().correctedTime(line.leaf()).orElse(at), true)
                 : new GoodsFlowProjector.Booking(at, false);
+    }
+
+    /** The order that begins a reported sale counts with that sale. */
+    private long happenedAt() {
+        Optional<SellStatement> sale = line.statement() instanceof SellStatement own
+                ? Optional.of(own)
+                : StepOnBehalf.begunBy(line).flatMap(StepOnBehalf::sale);
+        if (sale.isPresent()) {
+            return rows.saleTimes().of(sale.get(), line.time());
+        }
+        return line.statement() instanceof MovementStatement movement
+                ? movement.details().at().orElse(line.time())
+                : line.time();
     }
 
     /** The author of this sale, or the partner for which it was recorded. */

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.sync.readmodel.MovementOnBehalfDetector;
 import com.jitrace.app.sync.routing.EntryPosition;
 import com.jitrace.chain.entry.CorrectStatement;
 import com.jitrace.chain.entry.EventGoods;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * The entries of one signed batch by which a brand records a step for a partner. They begin with the brand's order to ship the goods to itself.
+ * The projection must know the step at that order, so it looks ahead in the batch; {@link MovementOnBehalfDetector} finds it in a stored journey.
  *
  * @param line that order
  */

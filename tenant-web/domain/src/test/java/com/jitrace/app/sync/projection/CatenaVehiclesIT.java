@@ -81,7 +81,7 @@ class CatenaVehiclesIT {
         chain.forEach(block -> DATABASES.inTransaction(ORGANISATION, () -> {
             APPLICATION
                     .the(BlockProjector.Factory.class)
-                    .create(readModelQueries, SLICE, BlockEntrySlice.whole(block))
+                    .create(readModelQueries, SLICE, BlockEntrySlice.whole(block), new SaleTimes(Map.of()))
                     .write();
             return true;
         }));

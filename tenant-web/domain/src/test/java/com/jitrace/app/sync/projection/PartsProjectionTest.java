@@ -240,7 +240,7 @@ class PartsProjectionTest {
         chain.forEach(block -> DATABASES.of(ORGANISATION, session -> {
             APPLICATION
                     .the(BlockProjector.Factory.class)
-                    .create(model, slice, BlockEntrySlice.whole(block))
+                    .create(model, slice, BlockEntrySlice.whole(block), new SaleTimes(Map.of()))
                     .write();
             mostRows = Math.max(mostRows, session.getStatistics().getEntityCount());
             return true;

@@ -240,7 +240,7 @@ class ProjectionTest {
         DATABASES.inTransaction(ORGANISATION, () -> {
             APPLICATION
                     .the(BlockProjector.Factory.class)
-                    .create(model, slice, BlockEntrySlice.whole(block))
+                    .create(model, slice, BlockEntrySlice.whole(block), new SaleTimes(Map.of()))
                     .write();
             return true;
         });

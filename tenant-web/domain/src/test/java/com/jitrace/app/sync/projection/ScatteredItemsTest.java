@@ -33,6 +33,7 @@ import com.jitrace.chain.signing.SignedBatch;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -210,7 +211,7 @@ class ScatteredItemsTest {
                         ORGANISATION,
                         () -> APPLICATION
                                 .the(BlockProjector.Factory.class)
-                                .create(MODEL, slice, BlockEntrySlice.whole(block))
+                                .create(MODEL, slice, BlockEntrySlice.whole(block), new SaleTimes(Map.of()))
                                 .write()))
                 .statements();
     }

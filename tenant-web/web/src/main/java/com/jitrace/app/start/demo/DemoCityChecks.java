@@ -66,6 +66,10 @@ class DemoCityChecks {
         return check(codes.get(bottle), bottle, city, bottle % DAYS);
     }
 
+    static String address(int consumer) {
+        return "2001:db8:" + Integer.toHexString(consumer) + "::1";
+    }
+
     /** @param consumer a number, which gives the check a network of its own */
     private CountedCheck check(String code, int consumer, String city, int daysAgo) {
         CheckLocation location = CheckLocation.located(List.of(city));
@@ -74,7 +78,7 @@ class DemoCityChecks {
                 Duration.ofMillis(clock.millis()).toDays() - daysAgo,
                 new CheckCountIncrement.Reader(location.region()),
                 "",
-                SourceNetwork.of("2001:db8:" + Integer.toHexString(consumer) + "::1"),
+                SourceNetwork.of(address(consumer)),
                 location);
     }
 }

@@ -21,14 +21,20 @@ class DemoDistillery {
     private final DemoDistilleryGoods goods;
     private final DemoCodeExport demoCodeExport;
     private final DemoCityChecks checks;
+    private final DemoOpenedBottles openedBottles;
 
     @Inject
     DemoDistillery(
-            DemoAccounts accounts, DemoDistilleryGoods goods, DemoCodeExport demoCodeExport, DemoCityChecks checks) {
+            DemoAccounts accounts,
+            DemoDistilleryGoods goods,
+            DemoCodeExport demoCodeExport,
+            DemoCityChecks checks,
+            DemoOpenedBottles openedBottles) {
         this.accounts = accounts;
         this.goods = goods;
         this.demoCodeExport = demoCodeExport;
         this.checks = checks;
+        this.openedBottles = openedBottles;
     }
 
     void make(DemoFile demo, Organisation brand, DemoGoodsJourney.ChainWait done) {
@@ -37,7 +43,9 @@ class DemoDistillery {
         accounts.open(demo, brand.id(), SALESPERSON, Set.of(Role.SALESPERSON));
         String ref = accounts.as(ADMIN + "@demo", () -> goods.supplyDealers(brand, done));
         List<String[]> rows = demoCodeExport.lines(ADMIN, ref, accounts::as, done);
-        checks.store(brand.id(), rows.stream().map(row -> row[2]).toList());
+        List<String> codes = rows.stream().map(row -> row[2]).toList();
+        checks.store(brand.id(), codes);
+        openedBottles.open(codes, rows.stream().map(row -> row[4]).toList());
         accounts.issueKeys(demo);
         list(demo, DIVERTED, rows.get(DemoDealer.SHANTOU.lastBottle()), DemoDealer.SHENZHEN.city());
         list(demo, GIFT, rows.get(DemoDealer.ZHENGZHOU.lastBottle()), DemoCityChecks.GIFT_CITIES.getFirst());

@@ -1,6 +1,8 @@
 package com.jitrace.app.start.demo;
 
+import com.jitrace.app.goods.catalogue.Price;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.goods.catalogue.ProductPriceService;
 import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.movement.MovementService;
@@ -13,12 +15,15 @@ import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.math.BigDecimal;
+import java.util.Currency;
 import java.util.Optional;
 
 /** Bottles the demo's baijiu and delivers it to the dealers, for the signed-in administrator. */
 @ApplicationScoped
 class DemoDistilleryGoods {
     private static final Optional<PlaceInput> DISTILLERY = Optional.of(new PlaceInput("CN-SC", "宜宾市"));
+    private static final Price BOTTLE_PRICE = new Price(new BigDecimal("688"), Currency.getInstance("CNY"));
 
     private final DemoBottleProducts bottleProducts;
     private final ProductCatalogue productCatalogue;
@@ -27,6 +32,7 @@ class DemoDistilleryGoods {
     private final MovementService movementService;
     private final DemoSilentPartner silent;
     private final SiteService siteService;
+    private final ProductPriceService productPriceService;
 
     @Inject
     DemoDistilleryGoods(
@@ -36,7 +42,9 @@ class DemoDistilleryGoods {
             CodeOrderService codeOrderService,
             MovementService movementService,
             DemoSilentPartner silent,
-            SiteService siteService) {
+            SiteService siteService,
+            ProductPriceService productPriceService) {
+        this.productPriceService = productPriceService;
         this.bottleProducts = bottleProducts;
         this.productCatalogue = productCatalogue;
         this.capVouchers = capVouchers;
@@ -73,6 +81,9 @@ class DemoDistilleryGoods {
             GoodsSelection.Range goods = new GoodsSelection.Range(ref, dealer.firstBottle(), dealer.lastBottle());
             silent.deliver(brand.id(), party, ref, new ShipGoodsCommand(goods, party, DISTILLERY), done);
         }
+        productPriceService.set(product, Optional.of(BOTTLE_PRICE)).ifPresent(fault -> {
+            throw new IllegalStateException("the demo's price was refused: " + fault);
+        });
         capVouchers.offer(product, ref);
         return ref;
     }

@@ -3,7 +3,9 @@ package com.jitrace.app.start.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.campaign.CampaignService;
+import com.jitrace.app.consumer.hiddencode.HiddenCodeService;
 import com.jitrace.app.consumer.hiddencode.OpenedItemSettingService;
+import com.jitrace.app.consumer.ownership.OwnableItemFinder;
 import com.jitrace.app.consumer.scananalysis.ConsumerCheckRecorder;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.extension.editing.RuleSetDraftService;
@@ -12,6 +14,7 @@ import com.jitrace.app.extension.editing.RuleSetService;
 import com.jitrace.app.goods.arrival.DeliveryConfirmationService;
 import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.goods.catalogue.ProductPriceService;
 import com.jitrace.app.goods.catalogue.ProductService;
 import com.jitrace.app.goods.code.CodeDownloadService;
 import com.jitrace.app.goods.code.CodeExportService;
@@ -74,13 +77,15 @@ class DemoDistilleryIT {
                         the(CodeOrderService.class),
                         the(MovementService.class),
                         silent,
-                        the(SiteService.class)),
+                        the(SiteService.class),
+                        the(ProductPriceService.class)),
                 new DemoCodeExport(
                         the(CodeExportService.class),
                         the(ApprovalService.class),
                         the(JobService.class),
                         the(CodeDownloadService.class)),
-                new DemoCityChecks(the(VerdictService.class), the(ConsumerCheckRecorder.class), APPLICATION.clock()));
+                new DemoCityChecks(the(VerdictService.class), the(ConsumerCheckRecorder.class), APPLICATION.clock()),
+                new DemoOpenedBottles(the(OwnableItemFinder.class), the(HiddenCodeService.class)));
     }
 
     @Test
@@ -103,6 +108,8 @@ class DemoDistilleryIT {
                 .map(alert -> alert.getString("strength") + " " + alert.getString("what"))
                 .hasSize(2)
                 .contains("STRONG 汕头示例商贸的40件商品在广东省深圳市被扫码。");
+        assertThat(admin.list("numbers?by=product").getFirst().toString())
+                .contains("\"opened\":14", "\"shippedValue\":247680");
         assertThat(new DemoFile(file, "test").items).as("the wine brand's list").isEmpty();
         DemoTour tour = new DemoTour(new DemoFileLocation(file, true, true, false), "http://127.0.0.1:8080");
         assertThat(tour.stories(Language.CHINESE).getFirst().steps())

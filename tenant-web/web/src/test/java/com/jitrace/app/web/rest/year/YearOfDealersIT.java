@@ -23,17 +23,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Each page's and REST answer's figures for a distiller's seeded year must be those of a plain ledger. */
-@Tag("always")
-@Tag("deep-app")
 class YearOfDealersIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final int DEALERS = TestSize.of("year.dealers", 1_300, 120, 18);
-    /** Other tests of the process could not go on a year later, so the months pass only where this test runs alone. */
+    /** Other tests of the process could not go on a year later, so the months pass only where this test runs alone, as in .ci/deep. */
     private static final Duration ROUND = Boolean.getBoolean("year.alone") ? Duration.ofDays(29) : Duration.ofHours(1);
 
     private static final List<String> MEASURES = List.of(
