@@ -28,6 +28,7 @@ record TableExportQueries(Session session, Databases databases, OrganisationId o
             "browser_hash",
             "signed_batch",
             "commit_key",
+            "sealed_content",
             "source_hash",
             "second_source_hash",
             "source_hashes");

@@ -22,6 +22,8 @@ public final class MappedTable {
     public static final MappedTable EMPTY =
             new MappedTable(new ImportTable(List.of(), List.of(), List.of(), List.of()), List.of(), ColumnChoices.NONE);
 
+    private static final String MASK = "••••••";
+
     /** @param line as a spreadsheet shows it */
     public record FieldRow(MappedTable file, int line, List<String> cells) {
         /** "" if the field has no column. An identifier comes without the marks that exports add. */
@@ -241,6 +243,16 @@ public final class MappedTable {
     /** As the file writes it, or "". */
     public String header(String field) {
         return ImportTable.cell(table.header(), column(field));
+    }
+
+    /** A cell of this column as previews, faults and notes may quote it. A hidden code is masked, because it lets its reader claim the item. */
+    public String shown(int column, String cell) {
+        boolean isHidden = ColumnHeaderDictionary.HIDDEN_CODE.test(ImportTable.cell(table.header(), column))
+                || fields.stream()
+                        .anyMatch(field -> column >= 0
+                                && column(field.id()) == column
+                                && field.headers().contains(ColumnHeaderDictionary.HIDDEN_CODE));
+        return isHidden && !cell.isEmpty() ? MASK : cell;
     }
 
     /** "" if the column is not used. */

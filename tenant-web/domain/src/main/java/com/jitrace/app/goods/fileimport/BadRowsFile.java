@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The faulty rows of a file as CSV. It is written to disk, because a row comes again for each of its faults, and the client may read slowly. */
 final class BadRowsFile {
@@ -54,7 +55,10 @@ final class BadRowsFile {
         for (int row : preview.file().stage() == StagedFile.Stage.OPEN
                 ? preview.check().faultyRows()
                 : preview.file().leftOut()) {
-            List<String> cells = table.rows().get(row - 1);
+            List<String> written = table.rows().get(row - 1);
+            List<String> cells = IntStream.range(0, written.size())
+                    .mapToObj(column -> preview.check().file().shown(column, written.get(column)))
+                    .toList();
             List<FieldFault> faults = byLine.getOrDefault(table.line(row), List.of());
             for (FieldFault fault : faults) {
                 String problem = fault.why().in(Texts.in(Language.ENGLISH));

@@ -98,7 +98,8 @@ public class DirectImportService {
 
     private Imported start(FileRequest request, byte[] bytes, ImportFileCheck check) throws UnreadableTableException {
         ImportTable table = check.file().table();
-        String content = FileImportRepository.content(table);
+        FileImportRepository.Content content =
+                FileImportRepository.content(table, importerRegistry.of(request.kind()), request.options());
         String id = unitOfWork.newId();
         String job = unitOfWork.inTransaction(() -> {
             fileImportRepository.add(

@@ -1,5 +1,10 @@
 package com.jitrace.app.organisation.importing;
 
+import java.util.Arrays;
+import java.util.Map;
+import com.jitrace.app.table.ColumnHeaderDictionary;
+import com.jitrace.app.organisation.key.Keyring;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.ImportTable;
@@ -26,20 +31,32 @@ class FileImportRepository {
     /** Below the 16 MiB that the database takes in one statement. */
     private static final int CONTENT_BYTES_MAX = 15 << 20;
 
+    /** Bytes are sent in hex, which doubles them. */
+    private static final int SEALED_BYTES_PER_STATEMENT_MAX = 4 << 20;
+
+    private static final String SECRET_KIND = "uploaded file";
+
+    /** A table as it is stored. */
+    record Content(String text, boolean isSecret) {}
+
     private final Session session;
+    private final Databases databases;
+    private final Keyring keyring;
 
     @Inject
-    FileImportRepository(Session session) {
+    FileImportRepository(Session session, Databases databases, Keyring keyring) {
+        this.databases = databases;
+        this.keyring = keyring;
         this.session = session;
     }
 
-    /** The table as it is stored. */
-    static String content(ImportTable table) throws UnreadableTableException {
+    /** Any column can have hidden codes, so a file is encrypted. Only a list of events that names none is not, because it belongs in the export. */
+    static Content content(ImportTable table, Importer importer, ImportOptions options) throws UnreadableTableException {
         String text = table.text();
         if (text.chars().mapToLong(FileImportRepository::bytesInStatement).sum() > CONTENT_BYTES_MAX) {
             throw new UnreadableTableException("table.too-much-text", CONTENT_BYTES_MAX >> 20);
         }
-        return text;
+        return new Content(text, importer.recordedOnceAs(options).isEmpty() || table.header().stream().anyMatch(ColumnHeaderDictionary.HIDDEN_CODE));
     }
 
     /** In UTF-8, with its escape. */
@@ -51,11 +68,11 @@ class FileImportRepository {
     }
 
     StagedFile add(
-            String id, String kind, ImportOptions options, String fileHash, String content, String account, long now) {
+            String id, String kind, ImportOptions options, String fileHash, Content content, String account, long now) {
         Sql.of(
                         "INSERT INTO file_import (id, kind, options, file_hash, content, created_by, created_at, columns_chosen, submissions) VALUES (?, '', '')",
-                        List.of(id, kind, options.json().toString(), fileHash, content, account, now))
-                .execute(session);
+                        List.of(id, kind, options.json().toString(), fileHash, "", account, now)).execute(session);
+ store(id, content);
         return lock(id);
     }
 
@@ -83,9 +100,12 @@ class FileImportRepository {
     }
 
     ImportTable table(String id) {
-        String text = Sql.of("SELECT content FROM file_import WHERE id = ?", id)
-                .texts(session)
-                .getFirst();
+        String text = Sql.of("SELECT content, sealed_content FROM file_import WHERE id = ?", id)
+                .first(session, row -> Map.entry(row.getString("content"), Optional.ofNullable(row.getBytes("sealed_content"))))
+                .map(stored -> stored.getValue()
+                        .map(sealed -> new String(keyring.unwrapSecret(databases.workingFor(), SECRET_KIND, id, sealed), StandardCharsets.UTF_8))
+                        .orElse(stored.getKey()))
+                .orElseThrow();
         return text.isEmpty() ? MappedTable.EMPTY.table() : ImportTable.parse(text);
     }
 
@@ -93,8 +113,22 @@ class FileImportRepository {
         update(id, Sql.of("columns_chosen = ?", choices.text()));
     }
 
-    void replace(String id, String content, String fileHash) {
-        update(id, Sql.of("content = ?, file_hash = ?", content, fileHash));
+    void replace(String id, Content content, String fileHash) {
+        update(id, Sql.of("file_hash = ?", fileHash));
+        store(id, content);
+    }
+
+    private void store(String id, Content content) {
+        if (!content.isSecret()) {
+            update(id, Sql.of("content = ?, sealed_content = NULL", content.text()));
+            return;
+        }
+        byte[] sealed = keyring.wrapSecret(databases.workingFor(), SECRET_KIND, id, content.text().getBytes(StandardCharsets.UTF_8));
+        update(id, Sql.of("content = '', sealed_content = ''"));
+        for (int from = 0; from < sealed.length; from += SEALED_BYTES_PER_STATEMENT_MAX) {
+            byte[] some = Arrays.copyOfRange(sealed, from, Math.min(sealed.length, from + SEALED_BYTES_PER_STATEMENT_MAX));
+            update(id, Sql.of("sealed_content = CONCAT(sealed_content, ?)", some));
+        }
     }
 
     /** The key is unique, so that of two uploads of one file only one gets past this. */
@@ -119,7 +153,7 @@ class FileImportRepository {
 
     /** Only lists of events keep their rows. */
     void finish(String id, long now) {
-        update(id, Sql.of("stage = 'RECORDED', committed_at = ?, content = IF(commit_key IS NULL, '', content)", now));
+        update(id, Sql.of("stage = 'RECORDED', committed_at = ?, content = IF(commit_key IS NULL, '', content), sealed_content = IF(commit_key IS NULL, NULL, sealed_content)", now));
     }
 
     void reopen(String id) {

@@ -74,7 +74,7 @@ public class FileImportService {
             ColumnChoiceMemory.ChosenTable chosen = named.isPresent()
                     ? columnChoiceMemory.forProgram(importer, options, table, named.get())
                     : columnChoiceMemory.forPerson(importer, options, table);
-            String content = FileImportRepository.content(chosen.table());
+            FileImportRepository.Content content = FileImportRepository.content(chosen.table(), importer, options);
             String id = unitOfWork.newId();
             return staged(files -> {
                 files.add(
@@ -183,13 +183,14 @@ public class FileImportService {
             FileImportRepository files, StagedFile file, Importer importer, ImportCorrections corrections) {
         try {
             if (file.stage() == StagedFile.Stage.OPEN) {
-                String content = FileImportRepository.content(corrections.of(files.table(file.id())));
+                FileImportRepository.Content content =
+                        FileImportRepository.content(corrections.of(files.table(file.id())), importer, file.options());
                 ColumnChoices choices = file.choices().and(corrections.choices());
                 files.replace(
                         file.id(),
                         content,
                         importer.isNewAfterCorrection()
-                                ? Hash.over((content + choices.text()).getBytes(StandardCharsets.UTF_8))
+                                ? Hash.over((content.text() + choices.text()).getBytes(StandardCharsets.UTF_8))
                                         .hex()
                                 : file.fileHash());
                 files.choose(file.id(), choices);

@@ -78,9 +78,9 @@ final class ImportColumnCheck {
                             "",
                             isEndOfRange(own, column) ? "table.range-column" : "table.column-rival",
                             file.table().name(file.column(field.id())),
-                            FieldFault.cut(own.first()),
+                            quoted(file.column(field.id()), own.first()),
                             file.table().name(column),
-                            FieldFault.cut(ColumnSample.of(file.table(), column).first()),
+                            quoted(column, ColumnSample.of(file.table(), column).first()),
                             field.id())
                     .withCode(ImportFileCheck.UNCLEAR));
         });
@@ -162,7 +162,7 @@ final class ImportColumnCheck {
             String cell = row.text(field.id());
             (isFormatted.test(cell) ? Optional.of("table.formatted-number") : doubts.about(cell)).ifPresent(key -> {
                 check.offer(column, ColumnChoices.Answer.ACCEPT);
-                check.faultOfValue(row.fault(field.id(), key, file.table().name(column), FieldFault.cut(cell)));
+                check.faultOfValue(row.fault(field.id(), key, file.table().name(column), quoted(column, cell)));
             });
         });
     }
@@ -177,6 +177,12 @@ final class ImportColumnCheck {
                 .filter(FormattedIdentifierDetector.possibleBelow(file.header(field.id())))
                 .findFirst()
                 .ifPresent(cell -> check.note(LocalisableMessage.of(
-                        "table.number-as-written", file.table().name(file.column(field.id())), FieldFault.cut(cell))));
+                        "table.number-as-written",
+                        file.table().name(file.column(field.id())),
+                        quoted(file.column(field.id()), cell))));
+    }
+
+    private String quoted(int column, String cell) {
+        return FieldFault.cut(file.shown(column, cell));
     }
 }

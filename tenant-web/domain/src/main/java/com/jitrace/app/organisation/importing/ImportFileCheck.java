@@ -105,7 +105,7 @@ public final class ImportFileCheck {
     private void askAbout(int column) {
         String cell = ColumnSample.of(file.table(), column).first();
         if (!cell.isEmpty() && unclearColumns.add(column)) {
-            fault(FieldFault.of("", UNCLEAR, file.table().name(column), FieldFault.cut(cell)));
+            fault(FieldFault.of("", UNCLEAR, file.table().name(column), FieldFault.cut(file.shown(column, cell))));
         }
     }
 
@@ -121,7 +121,7 @@ public final class ImportFileCheck {
     /** A row keeps its first such fault, until the importer finds one, which says more about that kind of file. */
     void faultOfValue(FieldFault fault) {
         faultyLines.set(fault.line());
-        faultsOfValues.putIfAbsent(fault.line(), fault);
+        faultsOfValues.putIfAbsent(fault.line(), masked(fault));
     }
 
     void addMarkingColumn(int column) {
@@ -147,8 +147,13 @@ public final class ImportFileCheck {
             faultsOfValues.remove(fault.line());
         }
         if (faults.size() < FAULTS_MAX || fault.line() == 0) {
-            faults.add(fault.value().isEmpty() ? fault.withValue(file.cell(fault.line(), fault.field())) : fault);
+            faults.add(
+                    masked(fault.value().isEmpty() ? fault.withValue(file.cell(fault.line(), fault.field())) : fault));
         }
+    }
+
+    private FieldFault masked(FieldFault fault) {
+        return file.has(fault.field()) ? fault.withValue(file.shown(file.column(fault.field()), fault.value())) : fault;
     }
 
     /** A fault that counts only at the commit, because it depends on what is chosen then. */
