@@ -42,6 +42,7 @@ class DataExportJob implements JobHandler {
     private final ItemHistoryQueries itemHistoryQueries;
     private final IssuedCodeQueries issuedCodeQueries;
     private final TableCatalogue tableCatalogue;
+    private final LinkedLabelExportWriter linkedLabelExportWriter;
 
     @Inject
     DataExportJob(
@@ -57,7 +58,9 @@ class DataExportJob implements JobHandler {
             TableExportQueries.Factory tableExportQueriesFactory,
             ItemHistoryQueries itemHistoryQueries,
             IssuedCodeQueries issuedCodeQueries,
-            TableCatalogue tableCatalogue) {
+            TableCatalogue tableCatalogue,
+            LinkedLabelExportWriter linkedLabelExportWriter) {
+        this.linkedLabelExportWriter = linkedLabelExportWriter;
         this.tableCatalogue = tableCatalogue;
         this.issuedCodeQueries = issuedCodeQueries;
         this.staticSiteWriter = staticSiteWriter;
@@ -108,6 +111,9 @@ class DataExportJob implements JobHandler {
                 codeExportJob.writeBatch(run, ref, zip.file("codes/" + ref + ".csv"), item -> zip.alive());
                 codeExportJob.writeSalts(run, ref, zip.file("codes/" + ref + ".salts"), item -> zip.alive());
                 zip.stepDone();
+            }
+            if (!batches.isEmpty()) {
+                linkedLabelExportWriter.write(own, zip);
             }
             if (siteCodes > 0) {
                 staticSiteWriter.write(own, batches, zip);

@@ -8,6 +8,8 @@ import com.jitrace.app.consumer.verification.VerdictProof;
 import com.jitrace.app.consumer.verification.VerdictProofBuilder;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -20,12 +22,15 @@ import com.jitrace.app.passport.version.PassportSchema;
 import com.jitrace.app.passport.version.PassportVersion;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.text.Language;
+import com.jitrace.chain.merkle.Hash;
 import com.jitrace.spi.PassportField.Access;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -39,12 +44,15 @@ class StaticSiteRecordWriter {
     private final ScanVerdictService scanVerdictService;
     private final VerdictProofBuilder verdictProofBuilder;
     private final PublicPassportService publicPassportService;
+    private final CodeLookup codeLookup;
 
     @Inject
     StaticSiteRecordWriter(
             ScanVerdictService scanVerdictService,
             VerdictProofBuilder verdictProofBuilder,
-            PublicPassportService publicPassportService) {
+            PublicPassportService publicPassportService,
+            CodeLookup codeLookup) {
+        this.codeLookup = codeLookup;
         this.scanVerdictService = scanVerdictService;
         this.verdictProofBuilder = verdictProofBuilder;
         this.publicPassportService = publicPassportService;
@@ -52,9 +60,12 @@ class StaticSiteRecordWriter {
 
     /** Waits until the published checkpoint has the item's last step. Adds the schemas that its passport names to the set. */
     JsonObject ofItem(IssuedItem item, Set<PassportSchema> schemas) throws InterruptedException {
+        Optional<Code> carrier = codeLookup.carrier(item);
         for (int waits = 0; waits < WAITS_MAX; waits++) {
-            ProvableVerdict found = scanVerdictService.verifyToProve(
-                    Optional.empty(), item.code().value(), CheckLocation.NONE);
+            ProvableVerdict found = carrier.isPresent()
+                    ? scanVerdictService.verifyLabelToProve(item.code())
+                    : scanVerdictService.verifyToProve(
+                            Optional.empty(), item.code().value(), CheckLocation.NONE);
             Optional<VerdictProof> proof = verdictProofBuilder
                     .prove(found)
                     .filter(made -> made.state().item().isPresent()
@@ -64,6 +75,8 @@ class StaticSiteRecordWriter {
             if (proof.isPresent()) {
                 Verdict verdict = provable(found.verdict());
                 JsonObjectBuilder record = JsonFactory.object().add("answer", answer(verdict, proof));
+                carrier.filter(code -> verdict.standing().status().equals(ItemState.ISSUED))
+                        .ifPresent(code -> record.add("carrier", hiddenFromHost(code, item.code())));
                 ExportedItemPageWarning.of(verdict).ifPresent(warning -> record.add("warning", warning));
                 Optional<Passport> passport = publicPassportService.pageOf(item).flatMap(this::passport);
                 if (passport.isPresent()) {
@@ -74,6 +87,17 @@ class StaticSiteRecordWriter {
             Thread.sleep(WAIT_MILLIS);
         }
         throw new IllegalStateException("no proof for item " + item.ref() + "/" + item.index());
+    }
+
+    /** The item's code under a pad that only the reader of the linked label can make. A label has one item, so no pad is used twice. */
+    private static String hiddenFromHost(Code carrier, Code label) {
+        byte[] pad = Hash.over(("jitrace/v1/site-link\n" + label.value()).getBytes(StandardCharsets.UTF_8))
+                .bytes();
+        byte[] code = carrier.value().getBytes(StandardCharsets.UTF_8);
+        for (int at = 0; at < code.length; at++) {
+            code[at] ^= pad[at];
+        }
+        return HexFormat.of().formatHex(code);
     }
 
     private static JsonObjectBuilder answer(Verdict verdict, Optional<VerdictProof> proof) {

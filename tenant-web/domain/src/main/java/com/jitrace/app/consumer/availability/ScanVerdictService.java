@@ -6,6 +6,7 @@ import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.goods.code.Code;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -56,7 +57,12 @@ public class ScanVerdictService {
         return completed(gtin, verdictService.verifyToProve(gtin, typed, location));
     }
 
-    /** The same with what the visitor's tap of an NFC tag showed. */
+    /** Like {@link VerdictService#verifyLabelToProve}. */
+    public ProvableVerdict verifyLabelToProve(Code code) {
+        return completed(Optional.empty(), verdictService.verifyLabelToProve(code));
+    }
+
+    /** The same as {@link #verifyToProve(Optional, String, CheckLocation)} with what the visitor's tap of an NFC tag showed. */
     public ProvableVerdict verifyToProve(
             Optional<String> gtin, String typed, CheckLocation location, CheckVisitorData visit) {
         return completed(gtin, verdictService.withTag(verdictService.verifyToProve(gtin, typed, location), visit));

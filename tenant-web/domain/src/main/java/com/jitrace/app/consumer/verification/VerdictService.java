@@ -114,6 +114,13 @@ public class VerdictService {
         return answer(gtin, typed, location, true);
     }
 
+    /** The same for the code's own item, also if its label is on another one. */
+    public ProvableVerdict verifyLabelToProve(Code code) {
+        long now = clock.millis();
+        return verdicts.read(code, new VerdictReader.Asked(Optional.empty(), CheckLocation.NONE, now, true))
+                .orElseGet(() -> nothing(VerdictState.UNKNOWN, code.value(), now));
+    }
+
     private ProvableVerdict answer(Optional<String> gtin, String typed, CheckLocation location, boolean toProve) {
         long now = clock.millis();
         try {

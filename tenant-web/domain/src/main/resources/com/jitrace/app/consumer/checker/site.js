@@ -90,9 +90,16 @@ function productCard(sheet) {
   );
 }
 
+/** The code of the item on whose bottle or box a packing line has put this one. */
+async function carrierCode(hidden, code) {
+  const pad = new Uint8Array(await crypto.subtle.digest('SHA-256', new TextEncoder().encode('jitrace/v1/site-link\n' + code)));
+  return String.fromCharCode(...hidden.match(/../g).map((byte, at) => parseInt(byte, 16) ^ pad[at]));
+}
+
 async function item(code, gtin) {
   if (!wellFormed(code)) return [verdict('grey', say('site-copy.mistyped'))];
-  const { answer, passport, warning } = (await record(code)) || {};
+  const { answer, passport, warning, carrier } = (await record(code)) || {};
+  if (carrier) return item(await carrierCode(carrier, code), gtin);
   if (!answer) return [verdict('red', say('site-copy.unknown', brand))];
   return provedRecord(await signers(), { answer, passport }, { code, gtin }, await schemasFor(passport)).then(
     found => itemCards(answer, found, warning),

@@ -1,5 +1,19 @@
 package com.jitrace.app.web.rest;
 
+import com.jitrace.app.organisation.approval.ApprovalService;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.leaving.DataExportService;
+import javax.crypto.spec.SecretKeySpec;
+import javax.crypto.Mac;
+import com.jitrace.chain.proof.ExportedSiteVerifier;
+import com.jitrace.app.json.JsonFactory;
+import jakarta.json.JsonObject;
+import java.util.stream.IntStream;
+import java.util.zip.ZipFile;
+import java.security.MessageDigest;
+import java.security.GeneralSecurityException;
+import java.io.IOException;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.testing.TestApplication;
@@ -179,5 +193,45 @@ class LinkedLabelsIT {
     private static Reply use(String code, String inner) {
         return ApiClient.VISITOR.send(
                 "POST", "/voucher/c/" + code, "application/x-www-form-urlencoded", "inner=" + inner);
+    }
+
+
+    @Test
+    void theExportHasEachLinkAndItsSiteLeadsFromALinkedCodeToTheItem() throws IOException, GeneralSecurityException {
+        TestBrand brand = TestBrand.fresh("Leaving caps");
+        String liquor = brand.product("Liquor");
+        Batch cap = brand.issued(liquor, 1);
+        Batch box = brand.issued(liquor, 1);
+        String bottle = randomText();
+        pack(brand.user, "cap,bottle,box,case", row(cap.code(0), bottle, box.code(0)));
+
+        try (ZipFile export = export(brand)) {
+            JsonObject record = JsonFactory.read(read(export, "site" + ExportedSiteVerifier.path(box.code(0))));
+            assertThat(record.getJsonObject("answer").getString("item")).startsWith(box.ref());
+            assertThat(record.toString()).doesNotContain(cap.code(0));
+            byte[] carrier = HexFormat.of().parseHex(record.getString("carrier"));
+            byte[] pad = MessageDigest.getInstance("SHA-256").digest(("jitrace/v1/site-link\n" + box.code(0)).getBytes(UTF_8));
+            IntStream.range(0, carrier.length).forEach(at -> carrier[at] ^= pad[at]);
+            assertThat(new String(carrier, UTF_8)).isEqualTo(cap.code(0));
+
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(HexFormat.of().parseHex(read(export, "links/key.txt").strip()), "HmacSHA256"));
+            assertThat(read(export, "links/labels.csv").lines()).containsExactly("hash,gtin,batch,item,kind",
+                    HexFormat.of().formatHex(mac.doFinal(bottle.getBytes(UTF_8)), 0, 12) + ",," + cap.ref() + ",0,GUESSABLE");
+        }
+    }
+
+    private static ZipFile export(TestBrand brand) throws IOException {
+        DataExportService dataExportService = APPLICATION.the(DataExportService.class);
+        brand.organisation.as(Role.BRAND_ADMIN, dataExportService::askWithSite);
+        String approval = brand.organisation.as(Role.BRAND_ADMIN, APPLICATION.the(ApprovalService.class)::all).getFirst().id();
+        TestBrand.decide(brand.secondAdmin, approval).expect(200);
+        APPLICATION.settleAndPublish();
+        return new ZipFile(brand.organisation.as(Role.BRAND_ADMIN, dataExportService::fetch).orElseThrow().file().toFile());
+    }
+
+    private static String read(ZipFile export, String name) throws IOException {
+        assertThat(export.getEntry(name)).as(name).isNotNull();
+        return new String(export.getInputStream(export.getEntry(name)).readAllBytes(), UTF_8);
     }
 }

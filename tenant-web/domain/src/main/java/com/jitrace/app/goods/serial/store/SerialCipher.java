@@ -31,6 +31,11 @@ public final class SerialCipher {
         this.indexKey = derive("index");
     }
 
+    /** For the brand's own export. It hashes texts, and opens no block of serials. */
+    public byte[] indexKey() {
+        return indexKey.clone();
+    }
+
     /** The function serves one thread. */
     public Function<String, byte[]> hasher() {
         Mac mac = mac(indexKey);

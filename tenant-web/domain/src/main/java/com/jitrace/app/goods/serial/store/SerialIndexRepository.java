@@ -10,6 +10,7 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,6 +48,14 @@ public class SerialIndexRepository {
             boolean guessable,
             boolean isSent,
             boolean isLink) {}
+
+    /**
+     * A further text of an item.
+     *
+     * @param hash in hex
+     * @param gtin 0 if the text has none
+     */
+    public record Link(String hash, long gtin, String ref, int index, LabelLink kind) {}
 
     record LinkedItem(String ref, int itemIndex) {}
 
@@ -224,6 +233,29 @@ public class SerialIndexRepository {
                         scope(serial),
                         link.name())
                 .first(session, LinkedItem.class);
+    }
+
+    /** In the order of the key. */
+    public List<Link> linksAfter(Optional<Link> last, int rowsMax) {
+        Sql behind = last.map(link -> Sql.of(
+                        "(i.hash > UNHEX(?) OR i.hash = UNHEX(?) AND i.gtin > ?)",
+                        link.hash(),
+                        link.hash(),
+                        link.gtin()))
+                .orElse(Sql.of("TRUE"));
+        return Sql.of(
+                        "SELECT i.hash, i.gtin, i.ref, i.item_index, i.link FROM serial_index i LEFT JOIN serial_adoption a ON a.ref = i.ref WHERE i.link <> '' AND ? AND "
+                                + IN_FORCE + " ORDER BY i.hash, i.gtin LIMIT ?",
+                        behind,
+                        rowsMax)
+                .list(
+                        session,
+                        row -> new Link(
+                                HexFormat.of().formatHex(row.getBytes("hash")),
+                                row.getLong("gtin"),
+                                row.getString("ref"),
+                                row.getInt("item_index"),
+                                LabelLink.valueOf(row.getString("link"))));
     }
 
     boolean hasSupplyLinks(String ref) {
