@@ -21,7 +21,6 @@ import java.util.Set;
  */
 @ApplicationScoped
 public class PartnerAdmissionRequestCreator {
-    private static final int LOGIN_DIGITS = 8;
 
     /** @param token of the link for its first account */
     public record Created(Organisation organisation, String token) {}
@@ -101,7 +100,7 @@ public class PartnerAdmissionRequestCreator {
 
     /** The token of a link for such a partner's first account; empty if it has one. */
     public Optional<String> inviteFirst(OrganisationId partner, String name, Set<Role> roles) {
-        String login = "partner-" + partner.value().substring(0, LOGIN_DIGITS);
+        String login = Invitee.provisionalLogin(partner);
         return invitationService.inviteFirst(
                 partner,
                 new Invitee(login, name, roles, true),

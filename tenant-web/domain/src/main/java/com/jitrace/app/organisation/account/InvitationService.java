@@ -15,6 +15,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -37,7 +38,7 @@ public class InvitationService {
     public record NotJoined(String code) implements Acceptance {}
 
     /** The data shown to an invited person before choosing a password. */
-    public record Welcome(String organisation, String login, String name, String invitedBy) {}
+    public record Welcome(String organisation, String login, String name, String invitedBy, boolean mayChooseLogin) {}
 
     /** Stands for the account that made an invitation when the installation itself made it. */
     public static final String BY_THE_INSTALLATION = "0".repeat(32);
@@ -219,33 +220,45 @@ public class InvitationService {
                                 .ownName(),
                         found.guest().login(),
                         found.guest().name(),
-                        accountRepository.inviter(found))));
+                        accountRepository.inviter(found),
+                        found.guest().login().equals(Invitee.provisionalLogin(found.organisation())))));
     }
 
     /** Opens the account with this password; the link cannot be used again. */
     public Acceptance accept(String token, String password) {
+        return accept(token, "", password);
+    }
+
+    /** @param chosenLogin replaces a provisional sign-in name, and no other; "" keeps it */
+    public Acceptance accept(String token, String chosenLogin, String password) {
         Optional<Welcome> seen = look(token);
         if (seen.isEmpty()) {
             return new NotJoined("join.gone");
         }
-        Optional<String> fault = PasswordRule.fault(password, seen.get().login());
+        boolean isChosen = seen.get().mayChooseLogin() && !chosenLogin.isBlank();
+        String login = isChosen
+                ? chosenLogin.strip().toLowerCase(Locale.ROOT)
+                : seen.get().login();
+        if (!Invitee.isLogin(login)) {
+            return new NotJoined("team.login-bad");
+        } else if (isChosen && !isFree(login)) {
+            return new NotJoined("team.login-taken");
+        }
+        Optional<String> fault = PasswordRule.fault(password, login);
         if (fault.isPresent()) {
             return new NotJoined(fault.get());
         }
         String hash = PasswordHasher.hash(password, random);
         Optional<SignedInUser> joined = databases.inControlTransaction(() -> open(token)
-                .filter(found -> accountRepository
-                        .findByLogin(found.invitation().guest().login())
-                        .isEmpty())
-                .map(found -> join(found, hash)));
+                .filter(found -> accountRepository.findByLogin(login).isEmpty())
+                .map(found -> join(found, login, hash)));
         joined.ifPresent(who -> log.record(who, SecurityEvent.Kind.JOINED, ""));
         joined.filter(who -> who.has(Role.BRAND_ADMIN))
-                .ifPresent(who -> log.record(
-                        who, SecurityEvent.Kind.ADMINISTRATOR, seen.get().login()));
-        return joined.isPresent() ? new Joined(seen.get().login()) : new NotJoined("join.gone");
+                .ifPresent(who -> log.record(who, SecurityEvent.Kind.ADMINISTRATOR, login));
+        return joined.isPresent() ? new Joined(login) : new NotJoined("join.gone");
     }
 
-    private SignedInUser join(InvitationLinkHandler.OpenInvitation open, String passwordHash) {
+    private SignedInUser join(InvitationLinkHandler.OpenInvitation open, String login, String passwordHash) {
         if (!secretLinkService.use(open.link())) {
             throw new AccessDeniedException("this invitation was used just now");
         }
@@ -255,7 +268,7 @@ public class InvitationService {
         Account account = new Account(
                         OrganisationId.random(random).value(),
                         invitation.organisation().value(),
-                        guest.login(),
+                        login,
                         guest.name(),
                         passwordHash,
                         guest.roles())

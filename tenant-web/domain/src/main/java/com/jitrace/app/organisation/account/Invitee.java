@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.account;
 
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -14,6 +15,7 @@ import java.util.regex.Pattern;
 public record Invitee(String login, String name, Set<Role> roles, boolean leads) {
     private static final Pattern LOGIN = Pattern.compile("[a-z0-9][a-z0-9._@+-]{2,118}");
     private static final int NAME_CHARACTERS_MAX = 120;
+    private static final int PROVISIONAL_DIGITS = 8;
 
     public Invitee {
         roles = Set.copyOf(roles);
@@ -21,6 +23,11 @@ public record Invitee(String login, String name, Set<Role> roles, boolean leads)
             throw new IllegalArgumentException(
                     "not somebody who can be invited: " + login + ", " + name + ", " + roles);
         }
+    }
+
+    /** For the first account of an organisation, when the inviter knows no person there. The person can replace it when joining. */
+    public static String provisionalLogin(OrganisationId organisation) {
+        return "partner-" + organisation.value().substring(0, PROVISIONAL_DIGITS);
     }
 
     public static boolean isLogin(String login) {

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 public class AcceptInvitationPage extends PasswordLinkForm {
     private final InvitationService invitationService;
 
+    private String chosenLogin = "";
+
     @Inject
     AcceptInvitationPage(
             InvitationService invitationService,
@@ -44,12 +46,24 @@ public class AcceptInvitationPage extends PasswordLinkForm {
         return welcome().map(InvitationService.Welcome::login).orElse("");
     }
 
+    public boolean mayChooseLogin() {
+        return welcome().filter(InvitationService.Welcome::mayChooseLogin).isPresent();
+    }
+
+    public String getChosenLogin() {
+        return chosenLogin;
+    }
+
+    public void setChosenLogin(@Nullable String chosenLogin) {
+        this.chosenLogin = chosenLogin == null ? "" : chosenLogin;
+    }
+
     public @Nullable String join() {
         return settle("join.done");
     }
 
     @Override
     String use(String token, String password) {
-        return invitationService.accept(token, password) instanceof InvitationService.NotJoined not ? not.code() : "";
+        return invitationService.accept(token, chosenLogin, password) instanceof InvitationService.NotJoined not ? not.code() : "";
     }
 }

@@ -1,5 +1,9 @@
 package com.jitrace.app.web.rest.partner;
 
+import java.util.Set;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Invitee;
+import com.jitrace.app.organisation.account.SignedInUser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.unit.Sscc;
@@ -170,6 +174,22 @@ class ListedPartnersIT {
         JsonObject row = only("E-1");
         assertThat(row.getString("party") + " " + row.getBoolean("joined") + " " + row.getString("state"))
                 .isEqualTo(party + " true ACTIVE");
+    }
+
+    @Test
+    void aListedDealerChoosesItsSignInNameButAnInvitedColleagueDoesNot() {
+        String token = link(ADMIN, ADMIN.record("tiers", dealer("金华茶业")).getString("party"));
+        InvitationService invitations = APPLICATION.the(InvitationService.class);
+        String password = "sorghum from the red river";
+
+        assertThat(invitations.accept(token, "金华", password)).isEqualTo(new InvitationService.NotJoined("team.login-bad"));
+        assertThat(invitations.accept(token, " Jinhua.Tea ", password)).isEqualTo(new InvitationService.Joined("jinhua.tea"));
+        SignedInUser dealer = APPLICATION.the(AccountService.class).byLogin("jinhua.tea").orElseThrow();
+
+        String other = link(ADMIN, ADMIN.record("tiers", dealer("兰溪茶业")).getString("party"));
+        assertThat(invitations.accept(other, "jinhua.tea", password)).isEqualTo(new InvitationService.NotJoined("team.login-taken"));
+        String colleague = invitations.invite(dealer.organisation(), new Invitee("jinhua.shop", "Shop", Set.of(Role.DISTRIBUTOR), false), dealer.accountId());
+        assertThat(invitations.accept(colleague, "jinhua.boss", password)).isEqualTo(new InvitationService.Joined("jinhua.shop"));
     }
 
     @Test
