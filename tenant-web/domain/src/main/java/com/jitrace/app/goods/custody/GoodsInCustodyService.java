@@ -51,6 +51,9 @@ public class GoodsInCustodyService {
      */
     public record UnderWay(Lot lot, String to, long since, boolean late) {}
 
+    /** @param number on its label, or its id */
+    public record CaseOnPallet(String id, String number, int items) {}
+
     /** A unit whose contents this organisation may see. */
     public record UnitView(
             PackedUnit unit,
@@ -156,6 +159,23 @@ public class GoodsInCustodyService {
                                 .toList(),
                         unitRepository.journey(unit.id()),
                         unitRepository.regions(unit.id()))));
+    }
+
+    /** The cases on a pallet that still have items, by their numbers. */
+    public List<CaseOnPallet> casesOn(String pallet) {
+        return unit(pallet).stream()
+                .flatMap(view -> unitOfWork
+                        .readOnly(() -> unitRepository.contentsOfEach(view.units()).entrySet().stream()
+                                .map(one -> new CaseOnPallet(
+                                        one.getKey(),
+                                        unitLabelRepository.sscc(one.getKey()).orElse(one.getKey()),
+                                        one.getValue().stream()
+                                                .mapToInt(row -> row.run().count())
+                                                .sum()))
+                                .sorted(Comparator.comparing(CaseOnPallet::number))
+                                .toList())
+                        .stream())
+                .toList();
     }
 
     private Lot lot(ItemRun row) {

@@ -82,7 +82,7 @@ class CorrectionPlanner {
                 .readDatabaseOf(self, () -> new LatestItemSteps(movementQueries.journeys(named.items())))
                 .that(step -> entries.contains(step.entry()));
         if (!last.canBeCorrected(unitOfWork.now())) {
-            return MovementPlan.refused("", "capture.not-correctable-now");
+            return refusedAsFinal(last);
         }
         List<CorrectionImpact> reversals = new ArrayList<>(unitOfWork
                 .readDatabaseOf(self, () -> last.reversals(unitRepository))
@@ -90,6 +90,11 @@ class CorrectionPlanner {
         reversals.add(
                 new CorrectionImpact(certified.entry(0), Optional.empty(), ItemSet.NONE, named.without(last.items())));
         return correct(who, certified, reversals, where);
+    }
+
+    private static MovementPlan refusedAsFinal(LatestItemSteps last) {
+        return MovementPlan.refused(
+                "", last.hasReturnToPartner() ? "capture.returned-to-partner" : "capture.not-correctable-now");
     }
 
     /** Whether a brand moved goods in a partner's place. The swaps of workshops have such orders too. */
@@ -141,7 +146,7 @@ class CorrectionPlanner {
             return MovementPlan.refused(
                     "", command.submissions().isEmpty() ? CorrectGoodsCommand.NO_SHIPMENT : "capture.moved-on");
         } else if (!last.canBeCorrected(unitOfWork.now())) {
-            return MovementPlan.refused("", "capture.not-correctable-now");
+            return refusedAsFinal(last);
         }
         return unitOfWork
                 .readDatabaseOf(self, () -> last.reversals(unitRepository))

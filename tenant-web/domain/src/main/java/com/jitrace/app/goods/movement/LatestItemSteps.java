@@ -37,6 +37,14 @@ record LatestItemSteps(List<ItemValueMap.Part<List<ItemJourneyStep>>> parts) {
         return ItemSet.ofItems(itemsOf(parts));
     }
 
+    /** Whether a buyer's return has put one of them into a partner's stock. Its order to ship follows it, so the chain cannot undo the return. */
+    boolean hasReturnToPartner() {
+        return parts.stream()
+                .map(ItemValueMap.Part::value)
+                .anyMatch(way -> new MovementOnBehalfDetector(way).isRestoration(way.size() - 1)
+                        && way.get(way.size() - 2).act().equals("return"));
+    }
+
     /** Each item must have a step. */
     boolean canBeCorrected(long now) {
         return allAre(step -> MovementTimeLimits.isRecent(Math.min(step.blockTime(), now), now))

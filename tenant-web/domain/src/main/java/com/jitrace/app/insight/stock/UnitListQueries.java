@@ -26,7 +26,7 @@ public class UnitListQueries {
      * A case or pallet.
      *
      * @param sscc the number on its label, or ""
-     * @param cases the number of units directly inside
+     * @param cases the number of units directly inside that have items
      * @param items inside at any depth, by batch
      */
     public record UnitRow(String id, String sscc, ItemState.Custody custody, int cases, Map<String, Long> items) {}

@@ -14,7 +14,7 @@ public class UnitStockQueries {
     /**
      * What is in a unit.
      *
-     * @param cases the number of units directly inside
+     * @param cases the number of units directly inside that have items
      * @param items inside at any depth, by batch
      */
     public record Contents(int cases, Map<String, Long> items) {}
@@ -61,14 +61,18 @@ public class UnitStockQueries {
 
     public Contents contentsOf(String id) {
         List<String> within = new ArrayList<>(List.of(id));
-        List<String> cases = directlyInside(within).texts(session);
-        for (List<String> level = cases;
+        for (List<String> level = directlyInside(within).texts(session);
                 !level.isEmpty();
                 level = directlyInside(level).texts(session)) {
             within.addAll(level);
         }
+        // a case whose items have left stays on its pallet in the record
+        long cases = within.size() == 1 ? 0 : Sql.of("""
+                SELECT COUNT(DISTINCT CASE ? WHEN a.inside THEN a.id WHEN b.inside THEN b.id WHEN c.inside THEN c.id END)
+                FROM rm_run r JOIN rm_unit a ON a.id = r.unit LEFT JOIN rm_unit b ON b.id = a.inside LEFT JOIN rm_unit c ON c.id = b.inside
+                WHERE r.unit IN (?)""", id, within).number(session);
         return new Contents(
-                cases.size(),
+                (int) cases,
                 Sql.of(
                                 "SELECT ref, SUM(?) FROM rm_run WHERE unit IN (?) GROUP BY ref",
                                 ItemRunRepository.UNMARKED_ITEMS,

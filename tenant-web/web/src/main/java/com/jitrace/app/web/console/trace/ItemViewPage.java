@@ -62,6 +62,7 @@ public class ItemViewPage {
     private @Nullable Optional<VisibleItem> item;
     private @Nullable Optional<TraceOrigin.Stretch> located;
     private @Nullable List<Step> journey;
+    private @Nullable List<GoodsInCustodyService.CaseOnPallet> cases;
     private @Nullable Optional<GoodsInCustodyService.UnitView> unit;
 
     @Inject
@@ -176,6 +177,13 @@ public class ItemViewPage {
                         + ItemNumberIndexConverter.of(
                                 one.span().first(), one.span().last()))
                 .orElse("");
+    }
+
+    public List<GoodsInCustodyService.CaseOnPallet> cases() {
+        if (cases == null) {
+            cases = isUnit() ? goodsInCustodyService.casesOn(code) : List.of();
+        }
+        return cases;
     }
 
     /** The SSCC of the unit that contains it, or the unit's id. */

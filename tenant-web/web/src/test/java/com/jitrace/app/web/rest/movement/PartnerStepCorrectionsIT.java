@@ -1,5 +1,10 @@
 package com.jitrace.app.web.rest.movement;
 
+import static org.assertj.core.api.Assertions.tuple;
+import com.jitrace.app.goods.custody.GoodsInCustodyService;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.insight.stock.UnitListQueries;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.AccountService;
@@ -101,6 +106,19 @@ class PartnerStepCorrectionsIT {
     }
 
     @Test
+    void aBuyersReturnByMistakeIsUndoneByReportingTheSaleAgain() {
+        BRAND.admin.record("shipments", tins.items(0, 1).and("to", dealer));
+        record("partner-sales", tins.items(0, 0).in("汕头市"));
+        List<JsonObject> sold = BRAND.user.list("numbers?by=holder&product=" + tins.product());
+        long mistake = record("returns", tins.items(0, 0));
+
+        assertThat(refusalOfCorrecting(mistake)).containsExactly("capture.returned-to-partner");
+        record("partner-sales", tins.items(0, 0).in("汕头市"));
+
+        assertThat(BRAND.user.list("numbers?by=holder&product=" + tins.product())).isEqualTo(sold);
+    }
+
+    @Test
     void aReturnIsTakenBackAlsoForADealerThatHadOnceReceivedTheGoods() {
         BRAND.admin.record("shipments", tins.items(0, 1).and("to", dealer));
         signUp().record("receipts", tins.items(0, 1).in("汕头市"));
@@ -112,6 +130,23 @@ class PartnerStepCorrectionsIT {
 
         record("partner-sales", tins.items(0, 1).in("汕头市"));
         assertThat(state(0, "CN-4405")).isEqualTo("SOLD");
+    }
+
+    @Test
+    void aPalletCountsOnlyTheCasesThatAreStillOnIt() {
+        ship(Goods.A_CASE_OFF_ITS_PALLET);
+
+        record("partner-returns", Body.codes("A" + tins.ref() + "01"));
+
+        UnitListQueries.UnitRow pallet = BRAND.organisation
+                .as(Role.BRAND_USER, () -> APPLICATION.the(UnitListQueries.class).page(ListQuery.FIRST_PAGE).rows())
+                .stream()
+                .filter(unit -> unit.items().containsKey(tins.ref()) && unit.cases() > 0)
+                .findFirst()
+                .orElseThrow();
+        assertThat(pallet.cases()).isEqualTo(1);
+        assertThat(BRAND.organisation.as(Role.BRAND_USER, () -> APPLICATION.the(GoodsInCustodyService.class).casesOn(pallet.id())))
+ .extracting(GoodsInCustodyService.CaseOnPallet::number, GoodsInCustodyService.CaseOnPallet::items).containsExactly(tuple("A" + tins.ref() + "02", 6));
     }
 
     @Test
