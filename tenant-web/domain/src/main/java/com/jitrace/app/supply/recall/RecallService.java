@@ -2,6 +2,7 @@ package com.jitrace.app.supply.recall;
 
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -247,6 +248,22 @@ public class RecallService {
         return unitOfWork.inTransaction(() -> recallQueries.ownRecalls().reversed().stream()
                 .map(recall -> published(recall))
                 .toList());
+    }
+
+    /** The recalls in force that name the same goods as one of these scopes, so that lifting it would end them, or some of their items. */
+    public List<Published> inForceFor(List<RecallScope> scopes) {
+        return published().stream()
+                .filter(recall ->
+                        !recall.lifted() && scopes.stream().anyMatch(scope -> nameTheSame(scope, recall.scope())))
+                .toList();
+    }
+
+    private static boolean nameTheSame(RecallScope one, RecallScope other) {
+        return one instanceof RecallScope.OfItems some && other instanceof RecallScope.OfItems more
+                ? !ItemSet.ofItems(some.items())
+                        .and(ItemSet.ofItems(more.items()))
+                        .isEmpty()
+                : one.equals(other);
     }
 
     private Published published(BrandRecall recall) {

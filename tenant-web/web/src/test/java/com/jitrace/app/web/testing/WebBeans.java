@@ -116,6 +116,15 @@ public final class WebBeans implements Extension {
             "security.signin.SignInFlow",
             "template.LanguageList");
 
+    /** Beans of the console that tests call without Faces, or with {@link TestFacesMessages}. */
+    private static final List<String> OF_PAGES = List.of(
+            "console.goods.MovementResultMessages",
+            "console.layout.ApprovalWording",
+            "console.layout.PostRecordingWarnings",
+            "console.layout.SubmissionList",
+            "console.manufacturer.PartFilesBean",
+            "console.quality.RecallList");
+
     /** The demo's three tiers, and what they are made with. */
     private static final List<String> OF_DEMO = List.of(
             "DemoAccounts",
@@ -137,7 +146,7 @@ public final class WebBeans implements Extension {
                         SERVLETS.stream(),
                         Stream.of(EpcisCaptureEndpoints.class, EpcisQueryEndpoints.class),
                         PACKAGE_PRIVATE.stream().map(WebBeans::load),
-                        OF_LISTS.stream().map(WebBeans::load),
+                        OF_LISTS.stream().map(WebBeans::load), OF_PAGES.stream().map(WebBeans::load),
                         OF_DEMO.stream().map(name -> loadClass("com.jitrace.app.start.demo." + name)),
                         resourcesAndProviders().stream(),
                         classesOf("rest").filter(WebBeans::hasScope))

@@ -59,8 +59,20 @@ public class ProductFilesBean implements Serializable {
         return file == null || file.getSize() == 0;
     }
 
-    /** Uploads the chosen file, if there is one; false when it was refused, and the page then shows the reason. */
+    /** Uploads the chosen file, if there is one; false when it was refused or a file has no title, and the page then shows the reason. */
     boolean finish() {
+        if (!upload()) {
+            return false;
+        }
+        boolean hasTitles = rows.stream().noneMatch(row -> row.getTitle().isBlank());
+        if (!hasTitles) {
+            consolePageContext.refuse(consolePageContext.say("product.no-file-title"));
+        }
+        return hasTitles;
+    }
+
+    /** A file without a title is kept too, because the browser does not send it again. */
+    private boolean upload() {
         UploadedFormFile chosen = file;
         if (chosen == null || isNothingChosen()) {
             return true;
@@ -70,9 +82,7 @@ public class ProductFilesBean implements Serializable {
             return false;
         }
         published = false;
-        String wrong = title.isBlank()
-                ? consolePageContext.say("product.no-file-title")
-                : rows.size() >= ProductData.MEDIA_MAX
+        String wrong = rows.size() >= ProductData.MEDIA_MAX
                         ? consolePageContext.say("product.too-many-files", ProductData.MEDIA_MAX)
                         : added(take(chosen));
         if (!wrong.isEmpty()) {

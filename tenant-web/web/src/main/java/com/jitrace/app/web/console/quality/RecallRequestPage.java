@@ -167,6 +167,11 @@ public class RecallRequestPage {
                 .toList();
     }
 
+    /** The recalls that these goods have already; empty before the first step. */
+    public List<RecallService.Published> earlier() {
+        return effect == null ? List.of() : recallService.inForceFor(scopes());
+    }
+
     private String place(String region) {
         return region.isEmpty()
                 ? consolePageContext.say("recalls.reach.nowhere")
