@@ -1,12 +1,10 @@
 package com.jitrace.app.organisation.importing;
 
-import java.util.Arrays;
-import java.util.Map;
-import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.table.ColumnChoices;
+import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.SaveResult;
@@ -17,7 +15,9 @@ import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -51,12 +51,16 @@ class FileImportRepository {
     }
 
     /** Any column can have hidden codes, so a file is encrypted. Only a list of events that names none is not, because it belongs in the export. */
-    static Content content(ImportTable table, Importer importer, ImportOptions options) throws UnreadableTableException {
+    static Content content(ImportTable table, Importer importer, ImportOptions options)
+            throws UnreadableTableException {
         String text = table.text();
         if (text.chars().mapToLong(FileImportRepository::bytesInStatement).sum() > CONTENT_BYTES_MAX) {
             throw new UnreadableTableException("table.too-much-text", CONTENT_BYTES_MAX >> 20);
         }
-        return new Content(text, importer.recordedOnceAs(options).isEmpty() || table.header().stream().anyMatch(ColumnHeaderDictionary.HIDDEN_CODE));
+        return new Content(
+                text,
+                importer.recordedOnceAs(options).isEmpty()
+                        || table.header().stream().anyMatch(ColumnHeaderDictionary.HIDDEN_CODE));
     }
 
     /** In UTF-8, with its escape. */
@@ -71,8 +75,9 @@ class FileImportRepository {
             String id, String kind, ImportOptions options, String fileHash, Content content, String account, long now) {
         Sql.of(
                         "INSERT INTO file_import (id, kind, options, file_hash, content, created_by, created_at, columns_chosen, submissions) VALUES (?, '', '')",
-                        List.of(id, kind, options.json().toString(), fileHash, "", account, now)).execute(session);
- store(id, content);
+                        List.of(id, kind, options.json().toString(), fileHash, "", account, now))
+                .execute(session);
+        store(id, content);
         return lock(id);
     }
 
@@ -101,9 +106,13 @@ class FileImportRepository {
 
     ImportTable table(String id) {
         String text = Sql.of("SELECT content, sealed_content FROM file_import WHERE id = ?", id)
-                .first(session, row -> Map.entry(row.getString("content"), Optional.ofNullable(row.getBytes("sealed_content"))))
+                .first(
+                        session,
+                        row -> Map.entry(row.getString("content"), Optional.ofNullable(row.getBytes("sealed_content"))))
                 .map(stored -> stored.getValue()
-                        .map(sealed -> new String(keyring.unwrapSecret(databases.workingFor(), SECRET_KIND, id, sealed), StandardCharsets.UTF_8))
+                        .map(bytes -> new String(
+                                keyring.unwrapSecret(databases.workingFor(), SECRET_KIND, id, bytes),
+                                StandardCharsets.UTF_8))
                         .orElse(stored.getKey()))
                 .orElseThrow();
         return text.isEmpty() ? MappedTable.EMPTY.table() : ImportTable.parse(text);
@@ -123,10 +132,12 @@ class FileImportRepository {
             update(id, Sql.of("content = ?, sealed_content = NULL", content.text()));
             return;
         }
-        byte[] sealed = keyring.wrapSecret(databases.workingFor(), SECRET_KIND, id, content.text().getBytes(StandardCharsets.UTF_8));
+        byte[] sealed = keyring.wrapSecret(
+                databases.workingFor(), SECRET_KIND, id, content.text().getBytes(StandardCharsets.UTF_8));
         update(id, Sql.of("content = '', sealed_content = ''"));
         for (int from = 0; from < sealed.length; from += SEALED_BYTES_PER_STATEMENT_MAX) {
-            byte[] some = Arrays.copyOfRange(sealed, from, Math.min(sealed.length, from + SEALED_BYTES_PER_STATEMENT_MAX));
+            byte[] some =
+                    Arrays.copyOfRange(sealed, from, Math.min(sealed.length, from + SEALED_BYTES_PER_STATEMENT_MAX));
             update(id, Sql.of("sealed_content = CONCAT(sealed_content, ?)", some));
         }
     }
@@ -153,7 +164,11 @@ class FileImportRepository {
 
     /** Only lists of events keep their rows. */
     void finish(String id, long now) {
-        update(id, Sql.of("stage = 'RECORDED', committed_at = ?, content = IF(commit_key IS NULL, '', content), sealed_content = IF(commit_key IS NULL, NULL, sealed_content)", now));
+        update(
+                id,
+                Sql.of(
+                        "stage = 'RECORDED', committed_at = ?, content = IF(commit_key IS NULL, '', content), sealed_content = IF(commit_key IS NULL, NULL, sealed_content)",
+                        now));
     }
 
     void reopen(String id) {

@@ -1,21 +1,12 @@
 package com.jitrace.app.web.rest;
 
-import com.jitrace.app.organisation.approval.ApprovalService;
-import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.leaving.DataExportService;
-import javax.crypto.spec.SecretKeySpec;
-import javax.crypto.Mac;
-import com.jitrace.chain.proof.ExportedSiteVerifier;
-import com.jitrace.app.json.JsonFactory;
-import jakarta.json.JsonObject;
-import java.util.stream.IntStream;
-import java.util.zip.ZipFile;
-import java.security.MessageDigest;
-import java.security.GeneralSecurityException;
-import java.io.IOException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.json.JsonFactory;
+import com.jitrace.app.leaving.DataExportService;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -24,10 +15,19 @@ import com.jitrace.app.web.testing.HostReply;
 import com.jitrace.app.web.testing.Reply;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestPartner;
+import com.jitrace.chain.proof.ExportedSiteVerifier;
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -195,7 +195,6 @@ class LinkedLabelsIT {
                 "POST", "/voucher/c/" + code, "application/x-www-form-urlencoded", "inner=" + inner);
     }
 
-
     @Test
     void theExportHasEachLinkAndItsSiteLeadsFromALinkedCodeToTheItem() throws IOException, GeneralSecurityException {
         TestBrand brand = TestBrand.fresh("Leaving caps");
@@ -210,24 +209,36 @@ class LinkedLabelsIT {
             assertThat(record.getJsonObject("answer").getString("item")).startsWith(box.ref());
             assertThat(record.toString()).doesNotContain(cap.code(0));
             byte[] carrier = HexFormat.of().parseHex(record.getString("carrier"));
-            byte[] pad = MessageDigest.getInstance("SHA-256").digest(("jitrace/v1/site-link\n" + box.code(0)).getBytes(UTF_8));
+            byte[] pad = MessageDigest.getInstance("SHA-256")
+                    .digest(("jitrace/v1/site-link\n" + box.code(0)).getBytes(UTF_8));
             IntStream.range(0, carrier.length).forEach(at -> carrier[at] ^= pad[at]);
             assertThat(new String(carrier, UTF_8)).isEqualTo(cap.code(0));
 
             Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(HexFormat.of().parseHex(read(export, "links/key.txt").strip()), "HmacSHA256"));
-            assertThat(read(export, "links/labels.csv").lines()).containsExactly("hash,gtin,batch,item,kind",
-                    HexFormat.of().formatHex(mac.doFinal(bottle.getBytes(UTF_8)), 0, 12) + ",," + cap.ref() + ",0,GUESSABLE");
+            mac.init(new SecretKeySpec(
+                    HexFormat.of().parseHex(read(export, "links/key.txt").strip()), "HmacSHA256"));
+            assertThat(read(export, "links/labels.csv").lines())
+                    .containsExactly(
+                            "hash,gtin,batch,item,kind",
+                            HexFormat.of().formatHex(mac.doFinal(bottle.getBytes(UTF_8)), 0, 12) + ",," + cap.ref()
+                                    + ",0,GUESSABLE");
         }
     }
 
     private static ZipFile export(TestBrand brand) throws IOException {
         DataExportService dataExportService = APPLICATION.the(DataExportService.class);
         brand.organisation.as(Role.BRAND_ADMIN, dataExportService::askWithSite);
-        String approval = brand.organisation.as(Role.BRAND_ADMIN, APPLICATION.the(ApprovalService.class)::all).getFirst().id();
+        String approval = brand.organisation
+                .as(Role.BRAND_ADMIN, APPLICATION.the(ApprovalService.class)::all)
+                .getFirst()
+                .id();
         TestBrand.decide(brand.secondAdmin, approval).expect(200);
         APPLICATION.settleAndPublish();
-        return new ZipFile(brand.organisation.as(Role.BRAND_ADMIN, dataExportService::fetch).orElseThrow().file().toFile());
+        return new ZipFile(brand.organisation
+                .as(Role.BRAND_ADMIN, dataExportService::fetch)
+                .orElseThrow()
+                .file()
+                .toFile());
     }
 
     private static String read(ZipFile export, String name) throws IOException {

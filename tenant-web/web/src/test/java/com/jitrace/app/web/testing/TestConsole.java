@@ -1,7 +1,7 @@
 package com.jitrace.app.web.testing;
 
-import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;

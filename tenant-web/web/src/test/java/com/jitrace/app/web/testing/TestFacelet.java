@@ -1,5 +1,6 @@
 package com.jitrace.app.web.testing;
 
+import jakarta.el.ELProcessor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -8,7 +9,6 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import jakarta.el.ELProcessor;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Node;
@@ -28,7 +28,10 @@ public final class TestFacelet {
 
     /** @param selector of the part, in jsoup's syntax */
     public static String text(String facelet, String selector, Map<String, Object> beans) {
-        return new TestFacelet(beans).text(read(facelet).select(selector).getFirst()).strip().replaceAll("\\s+", " ");
+        return new TestFacelet(beans)
+                .text(read(facelet).select(selector).getFirst())
+                .strip()
+                .replaceAll("\\s+", " ");
     }
 
     private static Element read(String facelet) {
@@ -48,7 +51,8 @@ public final class TestFacelet {
             return children(read(node.attr("src").substring(1)));
         } else if (node.nodeName().equals("ui:repeat")) {
             StringBuilder all = new StringBuilder();
-            Iterable<?> rows = expressions.eval(EXPRESSION.matcher(node.attr("value")).replaceAll("$1"));
+            Iterable<?> rows =
+                    expressions.eval(EXPRESSION.matcher(node.attr("value")).replaceAll("$1"));
             for (Object row : rows) {
                 expressions.defineBean(node.attr("var"), row);
                 all.append(children(node));
@@ -63,6 +67,8 @@ public final class TestFacelet {
     }
 
     private String filled(String text) {
-        return EXPRESSION.matcher(text).replaceAll(found -> Matcher.quoteReplacement(expressions.getValue(found.group(1), String.class)));
+        return EXPRESSION
+                .matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(expressions.getValue(found.group(1), String.class)));
     }
 }

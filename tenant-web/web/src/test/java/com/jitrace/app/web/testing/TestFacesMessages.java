@@ -1,13 +1,13 @@
 package com.jitrace.app.web.testing;
 
+import jakarta.faces.application.FacesMessage;
+import jakarta.faces.context.ExternalContext;
+import jakarta.faces.context.ExternalContextWrapper;
+import jakarta.faces.context.FacesContextWrapper;
 import jakarta.servlet.http.HttpServletRequest;
 import java.lang.reflect.Proxy;
-import jakarta.faces.context.ExternalContextWrapper;
-import jakarta.faces.context.ExternalContext;
-import java.util.List;
 import java.util.ArrayList;
-import jakarta.faces.context.FacesContextWrapper;
-import jakarta.faces.application.FacesMessage;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the faults that a bean shows, in place of Faces. */
@@ -35,7 +35,10 @@ public final class TestFacesMessages extends FacesContextWrapper {
         return new ExternalContextWrapper(null) {
             @Override
             public Object getRequest() {
-                return Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {HttpServletRequest.class}, (request, method, arguments) -> "");
+                return Proxy.newProxyInstance(
+                        getClass().getClassLoader(),
+                        new Class<?>[] {HttpServletRequest.class},
+                        (request, method, arguments) -> "");
             }
         };
     }

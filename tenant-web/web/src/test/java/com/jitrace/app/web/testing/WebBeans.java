@@ -146,7 +146,8 @@ public final class WebBeans implements Extension {
                         SERVLETS.stream(),
                         Stream.of(EpcisCaptureEndpoints.class, EpcisQueryEndpoints.class),
                         PACKAGE_PRIVATE.stream().map(WebBeans::load),
-                        OF_LISTS.stream().map(WebBeans::load), OF_PAGES.stream().map(WebBeans::load),
+                        OF_LISTS.stream().map(WebBeans::load),
+                        OF_PAGES.stream().map(WebBeans::load),
                         OF_DEMO.stream().map(name -> loadClass("com.jitrace.app.start.demo." + name)),
                         resourcesAndProviders().stream(),
                         classesOf("rest").filter(WebBeans::hasScope))

@@ -64,6 +64,8 @@ public class AcceptInvitationPage extends PasswordLinkForm {
 
     @Override
     String use(String token, String password) {
-        return invitationService.accept(token, chosenLogin, password) instanceof InvitationService.NotJoined not ? not.code() : "";
+        return invitationService.accept(token, chosenLogin, password) instanceof InvitationService.NotJoined not
+                ? not.code()
+                : "";
     }
 }

@@ -83,8 +83,8 @@ public class ProductFilesBean implements Serializable {
         }
         published = false;
         String wrong = rows.size() >= ProductData.MEDIA_MAX
-                        ? consolePageContext.say("product.too-many-files", ProductData.MEDIA_MAX)
-                        : added(take(chosen));
+                ? consolePageContext.say("product.too-many-files", ProductData.MEDIA_MAX)
+                : added(take(chosen));
         if (!wrong.isEmpty()) {
             consolePageContext.refuse(wrong);
         }

@@ -107,7 +107,8 @@ public record ImportPreviewForm(ImportFileCheck check, Texts texts) {
                         table.name(column),
                         table.cells(column)
                                 .filter(cell -> !cell.isEmpty())
-                                .limit(SAMPLE_ROWS_MAX).map(cell -> check.file().shown(column, cell))
+                                .limit(SAMPLE_ROWS_MAX)
+                                .map(cell -> check.file().shown(column, cell))
                                 .map(cell -> cell.length() > SAMPLE_CHARACTERS_MAX
                                         ? cell.substring(0, SAMPLE_CHARACTERS_MAX) + "…"
                                         : cell)

@@ -138,7 +138,10 @@ public class RecallList {
     /** The recalls that would end with the one whose lifting the address asks about. */
     public List<RecallService.Published> ending() {
         long id = pageAddress.number("lift", -1);
-        return all().stream().filter(one -> one.id() == id && !one.lifted()).flatMap(one -> recallService.inForceFor(List.of(one.scope())).stream()).toList();
+        return all().stream()
+                .filter(one -> one.id() == id && !one.lifted())
+                .flatMap(one -> recallService.inForceFor(List.of(one.scope())).stream())
+                .toList();
     }
 
     public @Nullable String lift(String id) {

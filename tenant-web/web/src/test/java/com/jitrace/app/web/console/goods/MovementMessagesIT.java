@@ -1,20 +1,20 @@
 package com.jitrace.app.web.console.goods;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.console.layout.SubmissionList;
+import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestConsole;
-import org.junit.jupiter.api.Test;
-import com.jitrace.app.web.testing.Batch;
-import com.jitrace.app.web.testing.Body;
-import com.jitrace.app.web.console.layout.SubmissionList;
 import com.jitrace.app.web.testing.TestFacesMessages;
-import com.jitrace.app.goods.outcome.RecordingResult;
-import com.jitrace.app.goods.outcome.MovementRefusal;
-import com.jitrace.app.text.Texts;
-import com.jitrace.app.text.Language;
-import java.util.List;
 import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** What the page of goods offers and says. */
 class MovementMessagesIT {
@@ -25,24 +25,40 @@ class MovementMessagesIT {
 
     @Test
     void onlyMovementsAreOfferedToBeTakenBack() {
-        long sale = BRAND.user.record("sales", tea.items(0, 0).in("CN-GD")).getJsonArray("submissions").getInt(0);
+        long sale = BRAND.user
+                .record("sales", tea.items(0, 0).in("CN-GD"))
+                .getJsonArray("submissions")
+                .getInt(0);
         BRAND.user.record("packings", tea.items(1, 2));
         BRAND.approved("recalls", tea.items(3, 3).and("reason", "Mould").and("remedy", "Return it"));
         BRAND.product("Coffee");
 
-        List<SubmissionList.Row> offered = TestConsole.at(BRAND, "goods.xhtml", APPLICATION.the(SubmissionList.class)::correctable);
+        List<SubmissionList.Row> offered =
+                TestConsole.at(BRAND, "goods.xhtml", APPLICATION.the(SubmissionList.class)::correctable);
 
         assertThat(offered.getFirst().id()).isEqualTo(sale);
-        assertThat(offered).map(SubmissionList.Row::what).containsOnly(Texts.in(Language.ENGLISH).say("subject.sell"), Texts.in(Language.ENGLISH).say("subject.release"));
+        assertThat(offered)
+                .map(SubmissionList.Row::what)
+                .containsOnly(
+                        Texts.in(Language.ENGLISH).say("subject.sell"),
+                        Texts.in(Language.ENGLISH).say("subject.release"));
     }
 
     @Test
     void aFutureDayIsRefusedWithoutTheNameOfItsField() {
         String tomorrow = APPLICATION.clock().instant().plus(Duration.ofDays(1)).toString();
-        String code = BRAND.user.post("sales", tea.items(0, 0).in("CN-GD").and("at", tomorrow)).faults().getFirst();
-        RecordingResult refused = new RecordingResult.NotRecorded(List.of(new MovementRefusal(MovementRefusal.TIME, code)));
+        String code = BRAND.user
+                .post("sales", tea.items(0, 0).in("CN-GD").and("at", tomorrow))
+                .faults()
+                .getFirst();
+        RecordingResult refused =
+                new RecordingResult.NotRecorded(List.of(new MovementRefusal(MovementRefusal.TIME, code)));
 
-        assertThat(TestConsole.at(BRAND, "goods.xhtml", () -> TestFacesMessages.of(() -> APPLICATION.the(MovementResultMessages.class).tell("goods", "sell", refused))))
+        assertThat(TestConsole.at(
+                        BRAND,
+                        "goods.xhtml",
+                        () -> TestFacesMessages.of(() ->
+                                APPLICATION.the(MovementResultMessages.class).tell("goods", "sell", refused))))
                 .containsExactly(Texts.in(Language.ENGLISH).say(code));
     }
 }

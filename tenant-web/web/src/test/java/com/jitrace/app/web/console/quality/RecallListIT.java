@@ -1,17 +1,17 @@
 package com.jitrace.app.web.console.quality;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.supply.recall.RecallService;
 import com.jitrace.app.testing.TestApplication;
-import com.jitrace.app.web.testing.TestBrand;
-import com.jitrace.app.web.testing.TestConsole;
-import org.junit.jupiter.api.Test;
+import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
-import com.jitrace.app.supply.recall.RecallService;
+import com.jitrace.app.web.testing.TestBrand;
+import com.jitrace.app.web.testing.TestConsole;
 import com.jitrace.app.web.testing.TestFacelet;
-import com.jitrace.app.web.console.layout.ConsolePageContext;
 import java.util.Map;
-import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class RecallListIT {
     private static final TestApplication APPLICATION = TestApplication.running();
@@ -25,9 +25,13 @@ class RecallListIT {
         recall("T2", "Glass");
         recall("T1", "Mould");
         recall("T1", "Lead");
-        RecallService.Published newest = TestConsole.at(BRAND, "recalls.xhtml", APPLICATION.the(RecallService.class)::published).getFirst();
+        RecallService.Published newest = TestConsole.at(
+                        BRAND, "recalls.xhtml", APPLICATION.the(RecallService.class)::published)
+                .getFirst();
 
-        assertThat(question("recalls.xhtml?lift=" + newest.id())).contains("All these 2 recalls", "Mould", "Lead").doesNotContain("Glass");
+        assertThat(question("recalls.xhtml?lift=" + newest.id()))
+                .contains("All these 2 recalls", "Mould", "Lead")
+                .doesNotContain("Glass");
         assertThat(question("recalls.xhtml")).isEmpty();
     }
 
@@ -36,7 +40,16 @@ class RecallListIT {
     }
 
     private static String question(String address) {
-        return TestConsole.at(BRAND, address, () -> TestFacelet.text("WEB-INF/console/recall-lift.xhtml", "ui|composition",
-                Map.of("shell", APPLICATION.the(ConsolePageContext.class), "recallList", APPLICATION.the(RecallList.class))));
+        return TestConsole.at(
+                BRAND,
+                address,
+                () -> TestFacelet.text(
+                        "WEB-INF/console/recall-lift.xhtml",
+                        "ui|composition",
+                        Map.of(
+                                "shell",
+                                APPLICATION.the(ConsolePageContext.class),
+                                "recallList",
+                                APPLICATION.the(RecallList.class))));
     }
 }

@@ -1,14 +1,14 @@
 package com.jitrace.app.web.rest.movement;
 
-import static org.assertj.core.api.Assertions.tuple;
-import com.jitrace.app.goods.custody.GoodsInCustodyService;
-import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.insight.stock.UnitListQueries;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import com.jitrace.app.goods.custody.GoodsInCustodyService;
+import com.jitrace.app.insight.stock.UnitListQueries;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.InvitationService;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -115,7 +115,8 @@ class PartnerStepCorrectionsIT {
         assertThat(refusalOfCorrecting(mistake)).containsExactly("capture.returned-to-partner");
         record("partner-sales", tins.items(0, 0).in("汕头市"));
 
-        assertThat(BRAND.user.list("numbers?by=holder&product=" + tins.product())).isEqualTo(sold);
+        assertThat(BRAND.user.list("numbers?by=holder&product=" + tins.product()))
+                .isEqualTo(sold);
     }
 
     @Test
@@ -138,15 +139,24 @@ class PartnerStepCorrectionsIT {
 
         record("partner-returns", Body.codes("A" + tins.ref() + "01"));
 
-        UnitListQueries.UnitRow pallet = BRAND.organisation
-                .as(Role.BRAND_USER, () -> APPLICATION.the(UnitListQueries.class).page(ListQuery.FIRST_PAGE).rows())
+        UnitListQueries.UnitRow pallet = BRAND
+                .organisation
+                .as(
+                        Role.BRAND_USER,
+                        () -> APPLICATION
+                                .the(UnitListQueries.class)
+                                .page(ListQuery.FIRST_PAGE)
+                                .rows())
                 .stream()
                 .filter(unit -> unit.items().containsKey(tins.ref()) && unit.cases() > 0)
                 .findFirst()
                 .orElseThrow();
         assertThat(pallet.cases()).isEqualTo(1);
-        assertThat(BRAND.organisation.as(Role.BRAND_USER, () -> APPLICATION.the(GoodsInCustodyService.class).casesOn(pallet.id())))
- .extracting(GoodsInCustodyService.CaseOnPallet::number, GoodsInCustodyService.CaseOnPallet::items).containsExactly(tuple("A" + tins.ref() + "02", 6));
+        assertThat(BRAND.organisation.as(
+                        Role.BRAND_USER,
+                        () -> APPLICATION.the(GoodsInCustodyService.class).casesOn(pallet.id())))
+                .extracting(GoodsInCustodyService.CaseOnPallet::number, GoodsInCustodyService.CaseOnPallet::items)
+                .containsExactly(tuple("A" + tins.ref() + "02", 6));
     }
 
     @Test

@@ -1,14 +1,13 @@
 package com.jitrace.app.web.rest.partner;
 
-import java.util.Set;
-import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Invitee;
-import com.jitrace.app.organisation.account.SignedInUser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.InvitationService;
+import com.jitrace.app.organisation.account.Invitee;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
@@ -22,6 +21,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A distiller whose dealers never sign in, until one of them does. */
@@ -182,14 +182,22 @@ class ListedPartnersIT {
         InvitationService invitations = APPLICATION.the(InvitationService.class);
         String password = "sorghum from the red river";
 
-        assertThat(invitations.accept(token, "金华", password)).isEqualTo(new InvitationService.NotJoined("team.login-bad"));
-        assertThat(invitations.accept(token, " Jinhua.Tea ", password)).isEqualTo(new InvitationService.Joined("jinhua.tea"));
-        SignedInUser dealer = APPLICATION.the(AccountService.class).byLogin("jinhua.tea").orElseThrow();
+        assertThat(invitations.accept(token, "金华", password))
+                .isEqualTo(new InvitationService.NotJoined("team.login-bad"));
+        assertThat(invitations.accept(token, " Jinhua.Tea ", password))
+                .isEqualTo(new InvitationService.Joined("jinhua.tea"));
+        SignedInUser dealer =
+                APPLICATION.the(AccountService.class).byLogin("jinhua.tea").orElseThrow();
 
         String other = link(ADMIN, ADMIN.record("tiers", dealer("兰溪茶业")).getString("party"));
-        assertThat(invitations.accept(other, "jinhua.tea", password)).isEqualTo(new InvitationService.NotJoined("team.login-taken"));
-        String colleague = invitations.invite(dealer.organisation(), new Invitee("jinhua.shop", "Shop", Set.of(Role.DISTRIBUTOR), false), dealer.accountId());
-        assertThat(invitations.accept(colleague, "jinhua.boss", password)).isEqualTo(new InvitationService.Joined("jinhua.shop"));
+        assertThat(invitations.accept(other, "jinhua.tea", password))
+                .isEqualTo(new InvitationService.NotJoined("team.login-taken"));
+        String colleague = invitations.invite(
+                dealer.organisation(),
+                new Invitee("jinhua.shop", "Shop", Set.of(Role.DISTRIBUTOR), false),
+                dealer.accountId());
+        assertThat(invitations.accept(colleague, "jinhua.boss", password))
+                .isEqualTo(new InvitationService.Joined("jinhua.shop"));
     }
 
     @Test
