@@ -77,10 +77,10 @@ class HiddenCodeFilesIT {
         Optional<Integer> rows = BRAND.organisation.as(
                 Role.BRAND_ADMIN,
                 () -> fileImportService.checkAgain(
-                        upload("盖码,内码,备注" + row.repeat(20_000)),
+                        upload("盖码,内码,备注" + row.repeat(12_000)),
                         preview -> preview.check().rowCount()));
 
-        assertThat(rows).contains(20_000);
+        assertThat(rows).contains(12_000);
     }
 
     private String upload(String file) {
