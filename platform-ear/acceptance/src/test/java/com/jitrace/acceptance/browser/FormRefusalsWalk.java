@@ -67,7 +67,8 @@ final class FormRefusalsWalk {
                 .isRefused("This is not a JPEG, PNG or WebP picture");
         brand.upload("new-file", new FilePayload("care.pdf", "application/pdf", Uploads.document("Care")))
                 .click("add-file")
-                .isRefused("Give the file a title");
+                .isRefused("Give each file a title");
+        assertThat(brand.page().getByTestId("file-title")).hasCount(1);
         brand.upload("new-file", halfAFilm)
                 .fill("new-file-title", "A film")
                 .click("add-file")
