@@ -9,7 +9,7 @@ public final class ReadMemoryBudget {
     public static final long SERVER_BYTES = 200L << 20;
 
     /** So little is not reserved, and so never waits for a large file. The slots of each reader bound how often it is taken. */
-    private static final long SMALL_BYTES_MAX = 8L << 20;
+    public static final long SMALL_BYTES_MAX = 8L << 20;
 
     private static final long MEBIBYTE = 1L << 20;
     private static final long WAIT_MILLIS_MAX = 10_000;

@@ -15,12 +15,12 @@ public sealed interface FileFormatCheck {
      */
     record Faulty(MediaRefusalReason fault, Optional<MediaKind> kind) implements FileFormatCheck {}
 
-    /** Checks the file; throws only when it cannot be read from the disk. */
+    /** Checks the file; throws only when it cannot be read from the disk, or no memory for it becomes free. */
     static FileFormatCheck of(Path path) {
         try (FileBytes file = FileBytes.of(path)) {
             Optional<MediaKind> kind = kind(file);
-            Optional<MediaRefusalReason> fault =
-                    kind.map(known -> fault(known, file)).orElseGet(() -> Optional.of(MediaRefusalReason.UNKNOWN));
+            Optional<MediaRefusalReason> fault = kind.map(known -> fault(known, file, path))
+                    .orElseGet(() -> Optional.of(MediaRefusalReason.UNKNOWN));
             return fault.<FileFormatCheck>map(wrong -> new Faulty(wrong, kind))
                     .orElseGet(() -> new Whole(kind.orElseThrow()));
         }
@@ -35,12 +35,12 @@ public sealed interface FileFormatCheck {
         return WebmValidator.begins(file) ? Optional.of(MediaKind.WEBM) : Optional.empty();
     }
 
-    private static Optional<MediaRefusalReason> fault(MediaKind kind, FileBytes file) {
+    private static Optional<MediaRefusalReason> fault(MediaKind kind, FileBytes file, Path path) {
         if (file.length() > kind.bytesMax()) {
             return Optional.of(MediaRefusalReason.TOO_LARGE);
         }
         return switch (kind) {
-            case PDF -> new PdfValidator(file).fault();
+            case PDF -> PdfValidator.fault(path, file.length());
             case MP4 -> new Mp4Validator(file).fault();
             case WEBM -> new WebmValidator(file).fault();
             case JPEG -> Optional.of(MediaRefusalReason.UNKNOWN);

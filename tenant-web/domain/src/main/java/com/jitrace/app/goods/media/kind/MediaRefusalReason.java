@@ -12,9 +12,11 @@ public enum MediaRefusalReason {
     TRAILING("file.trailing"),
     /** Its tables contradict each other. */
     DAMAGED("file.damaged"),
-    /** A PDF that runs a script, starts a program, sends a form or carries other files. */
+    /** A PDF that runs a script, starts a program, sends a form or carries a file that is not plain data. */
     ACTIVE("file.active"),
-    /** An encrypted PDF, which cannot be checked. */
+    /** A PDF whose check needs more memory or time than it may have. */
+    TOO_COMPLEX("file.too-complex"),
+    /** A PDF that opens only with a password. */
     LOCKED("file.locked"),
     /** A video with the place where it was filmed. */
     PLACE("file.place");
