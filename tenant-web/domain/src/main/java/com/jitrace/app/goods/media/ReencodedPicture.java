@@ -98,8 +98,10 @@ record ReencodedPicture(byte[] jpeg, int width, int height) {
             byte[] upload, Format format, Optional<JpegHeader> header, long pixelsMax) {
         try {
             return SubsampledPictureDecoder.read(upload, reader(format), pixelsMax, decoded -> {
-                // turned when it is small, because turning makes a copy
-                BufferedImage small = scaled(decoded, SIDE_PIXELS_MAX);
+                // scaled in plain colours, because a palette has no shades; turned when it is small, because turning
+                // makes a copy
+                BufferedImage scaled = scaled(flat(decoded), SIDE_PIXELS_MAX);
+                BufferedImage small = format == Format.PNG ? PngColourProfile.apply(upload, scaled) : scaled;
                 BufferedImage flat = flat(header.map(known -> known.turn(small)).orElse(small));
                 return new ReencodedPicture(jpeg(flat, JPEG_QUALITY), flat.getWidth(), flat.getHeight());
             });
@@ -129,12 +131,15 @@ record ReencodedPicture(byte[] jpeg, int width, int height) {
         return Thumbnails.of(picture).scale(scale).asBufferedImage();
     }
 
-    /** The picture on a white background. */
-    private static BufferedImage flat(BufferedImage small) {
-        BufferedImage flat = new BufferedImage(small.getWidth(), small.getHeight(), BufferedImage.TYPE_INT_RGB);
+    /** The picture in plain colours on a white background. */
+    private static BufferedImage flat(BufferedImage picture) {
+        if (picture.getType() == BufferedImage.TYPE_INT_RGB || picture.getType() == BufferedImage.TYPE_3BYTE_BGR) {
+            return picture;
+        }
+        BufferedImage flat = new BufferedImage(picture.getWidth(), picture.getHeight(), BufferedImage.TYPE_INT_RGB);
         Graphics2D paper = flat.createGraphics();
         try {
-            paper.drawImage(small, 0, 0, Color.WHITE, null);
+            paper.drawImage(picture, 0, 0, Color.WHITE, null);
         } finally {
             paper.dispose();
         }

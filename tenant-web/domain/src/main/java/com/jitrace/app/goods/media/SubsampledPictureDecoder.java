@@ -7,8 +7,10 @@ import java.awt.Transparency;
 import java.awt.color.ColorSpace;
 import java.awt.color.ICC_ColorSpace;
 import java.awt.image.BufferedImage;
+import java.awt.image.ColorModel;
 import java.awt.image.ComponentColorModel;
-import java.awt.image.DataBuffer;
+import java.awt.image.Raster;
+import java.awt.image.SampleModel;
 import java.awt.image.WritableRaster;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -64,7 +66,7 @@ final class SubsampledPictureDecoder {
                 int step = step(width, height, bytesPerPixel(reader));
                 ImageReadParam some = reader.getDefaultReadParam();
                 some.setSourceSubsampling(step, step, 0, 0);
-                return Optional.of(reduction.of(withInks(reader.read(0, some))));
+                return Optional.of(reduction.of(withGreys(withInks(reader.read(0, some)))));
             }
         } finally {
             reader.dispose();
@@ -113,14 +115,30 @@ final class SubsampledPictureDecoder {
             pixels.setPixels(0, y, pixels.getWidth(), 1, row);
         }
         // in the same memory: black has become an opaque alpha
+        return inSrgb(pixels);
+    }
+
+    /** Grey with transparency, as browsers show it. The JDK takes its values for linear light, too. */
+    private static BufferedImage withGreys(BufferedImage picture) {
+        ColorModel model = picture.getColorModel();
+        if (model.getColorSpace().getType() != ColorSpace.TYPE_GRAY || !model.hasAlpha()) {
+            return picture;
+        }
+        // in the same memory: the one band is read as red, green and blue
+        WritableRaster pixels = picture.getRaster();
+        SampleModel bands = pixels.getSampleModel().createSubsetSampleModel(new int[] {0, 0, 0, 1});
+        return inSrgb(Raster.createWritableRaster(bands, pixels.getDataBuffer(), null));
+    }
+
+    private static BufferedImage inSrgb(WritableRaster redGreenBlueAlpha) {
         return new BufferedImage(
                 new ComponentColorModel(
                         ColorSpace.getInstance(ColorSpace.CS_sRGB),
                         true,
                         false,
                         Transparency.TRANSLUCENT,
-                        DataBuffer.TYPE_BYTE),
-                pixels,
+                        redGreenBlueAlpha.getTransferType()),
+                redGreenBlueAlpha,
                 false,
                 null);
     }

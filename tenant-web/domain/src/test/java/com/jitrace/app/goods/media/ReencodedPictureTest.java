@@ -9,7 +9,13 @@ import com.jitrace.rules.WorstPictures;
 import com.sun.management.ThreadMXBean;
 import java.awt.Color;
 import java.awt.Graphics2D;
+import java.awt.Transparency;
+import java.awt.color.ColorSpace;
+import java.awt.color.ICC_Profile;
 import java.awt.image.BufferedImage;
+import java.awt.image.ComponentColorModel;
+import java.awt.image.DataBuffer;
+import java.awt.image.IndexColorModel;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -303,5 +309,74 @@ class ReencodedPictureTest {
                 .put(exif.array())
                 .put(jpeg, 2, jpeg.length - 2);
         return out;
+    }
+
+    @Test
+    void theTransparentColourOfAPaletteBecomesWhite() throws IOException {
+        byte[] black = {0, 0};
+        BufferedImage picture = new BufferedImage(
+                1_200, 40, BufferedImage.TYPE_BYTE_INDEXED, new IndexColorModel(8, 2, black, black, black, 0));
+        assertThat(shownColour(file(picture, "png"), 2)).isEqualTo(Color.WHITE);
+    }
+
+    @Test
+    void greyWithTransparencyIsNotWashedOut() throws IOException {
+        for (int type : new int[] {DataBuffer.TYPE_BYTE, DataBuffer.TYPE_USHORT}) {
+            ComponentColorModel grey = new ComponentColorModel(
+                    ColorSpace.getInstance(ColorSpace.CS_GRAY), true, false, Transparency.TRANSLUCENT, type);
+            BufferedImage picture = new BufferedImage(grey, grey.createCompatibleWritableRaster(32, 1), false, null);
+            int full = (1 << DataBuffer.getDataTypeSize(type)) - 1;
+            for (int x = 0; x < 16; x++) {
+                picture.getRaster().setPixel(x, 0, new int[] {full / 4, full});
+            }
+            assertThat(shownColour(file(picture, "png"), 2).getGreen()).isBetween(60, 68);
+            assertThat(shownColour(file(picture, "png"), 30)).isEqualTo(Color.WHITE);
+        }
+    }
+
+    @Test
+    void theThinLinesOfABlackAndWhiteScanBecomeGreyAndDoNotVanish() throws IOException {
+        BufferedImage scan = new BufferedImage(2_048, 16, BufferedImage.TYPE_BYTE_BINARY);
+        for (int at = 0; at < 2_048 * 16; at += 2) {
+            scan.setRGB(at % 2_048, at / 2_048, Color.WHITE.getRGB());
+        }
+        assertThat(shownColour(file(scan, "png"), 100).getGreen()).isBetween(110, 145);
+    }
+
+    @Test
+    void aPngIsShownInTheColoursOfItsProfile() throws IOException {
+        BufferedImage picture = new BufferedImage(16, 1, BufferedImage.TYPE_INT_RGB);
+        for (int x = 0; x < picture.getWidth(); x++) {
+            picture.setRGB(x, 0, 0x404040);
+        }
+        byte[] linear = ICC_Profile.getInstance(ColorSpace.CS_LINEAR_RGB).getData();
+        assertThat(shownColour(pngWithProfile(picture, linear), 2).getGreen()).isBetween(132, 142);
+        assertThat(shownColour(pngWithProfile(picture, new byte[200]), 2).getGreen())
+                .as("a damaged profile is ignored")
+                .isBetween(60, 68);
+    }
+
+    private static byte[] pngWithProfile(BufferedImage picture, byte[] profile) throws IOException {
+        ByteArrayOutputStream chunk = new ByteArrayOutputStream();
+        chunk.write("iCCPname\0\0".getBytes(StandardCharsets.US_ASCII));
+        try (DeflaterOutputStream packed = new DeflaterOutputStream(chunk)) {
+            packed.write(profile);
+        }
+        CRC32 sum = new CRC32();
+        sum.update(chunk.toByteArray());
+        byte[] png = file(picture, "png");
+        int headerBytes = 33;
+        return ByteBuffer.allocate(png.length + chunk.size() + 8)
+                .put(png, 0, headerBytes)
+                .putInt(chunk.size() - 4)
+                .put(chunk.toByteArray())
+                .putInt((int) sum.getValue())
+                .put(png, headerBytes, png.length - headerBytes)
+                .array();
+    }
+
+    private static Color shownColour(byte[] upload, int x) throws IOException {
+        byte[] jpeg = ReencodedPicture.of(upload).orElseThrow().jpeg();
+        return new Color(ImageIO.read(new ByteArrayInputStream(jpeg)).getRGB(x, 0));
     }
 }
