@@ -1,5 +1,11 @@
 package com.jitrace.app.label;
 
+import com.ibm.icu.text.Bidi;
+import java.awt.geom.AffineTransform;
+import java.awt.geom.PathIterator;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
@@ -14,7 +20,7 @@ public final class SvgLabel {
             LabelPageGrid grid, List<LabelElement> common, List<LabelElement> own, LabelTypesetter typesetter) {
         return """
     <svg xmlns="http://www.w3.org/2000/svg" xmlns:xlink="http://www.w3.org/1999/xlink" viewBox="0 0 %1$s %2$s" width="%1$smm" height="%2$smm"
-     font-family="Liberation Sans, Arial, Helvetica, sans-serif" text-rendering="geometricPrecision">
+     font-family="Liberation Sans, Arial, Helvetica, sans-serif" text-rendering="geometricPrecision" xml:space="preserve">
     <rect width="%1$s" height="%2$s" fill="#fff"/>
     %3$s
     </svg>
@@ -28,6 +34,7 @@ public final class SvgLabel {
 
     private static String element(LabelElement figure, LabelTypesetter typesetter) {
         return switch (figure) {
+            case LabelElement.Text text when isReordered(text.line()) -> outlines(text, typesetter);
             case LabelElement.Text text ->
                 String.format(
                         Locale.ROOT,
@@ -51,6 +58,36 @@ public final class SvgLabel {
                         symbol.module(),
                         path(symbol.barcode()));
         };
+    }
+
+    /** A line is in drawing order already, and a viewer would reverse its right-to-left letters again. */
+    private static boolean isReordered(String line) {
+        return Bidi.requiresBidi(line.toCharArray(), 0, line.length());
+    }
+
+    private static String outlines(LabelElement.Text text, LabelTypesetter typesetter) {
+        StringBuilder path = new StringBuilder();
+        double[] points = new double[6];
+        try {
+            PathIterator segments = typesetter
+                    .outline(text)
+                    .getPathIterator(AffineTransform.getTranslateInstance(text.x(), text.baseline()));
+            for (; !segments.isDone(); segments.next()) {
+                path.append(String.format(
+                        Locale.ROOT,
+                        switch (segments.currentSegment(points)) {
+                            case PathIterator.SEG_MOVETO -> "M%.3f %.3f";
+                            case PathIterator.SEG_LINETO -> "L%.3f %.3f";
+                            case PathIterator.SEG_QUADTO -> "Q%.3f %.3f %.3f %.3f";
+                            case PathIterator.SEG_CUBICTO -> "C%.3f %.3f %.3f %.3f %.3f %.3f";
+                            default -> "Z";
+                        },
+                        Arrays.stream(points).boxed().toArray()));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("the fonts cannot be read", e);
+        }
+        return "<path d=\"" + path + "\"/>";
     }
 
     private static String area(double x, double y, double width, double height) {

@@ -24,11 +24,27 @@ final class LineBreaker {
 
     /** At least one line, in reading order; the characters of each line are in drawing order, from left to right. */
     List<String> of(String text, float width, float size) {
+        return of(text, width, size, Integer.MAX_VALUE);
+    }
+
+    /** The same with an ellipsis for what does not fit. */
+    List<String> of(String text, float width, float size, int linesMax) {
         List<String> lines = new ArrayList<>();
         for (String paragraph : paragraphs(text)) {
-            wrap(PrintableText.of(paragraph, fonts), width, size).forEach(line -> lines.add(leftToRight(line)));
+            lines.addAll(wrap(PrintableText.of(paragraph, fonts), width, size));
         }
-        return lines;
+        if (lines.size() > linesMax) {
+            lines.set(linesMax - 1, withEllipsis(lines.get(linesMax - 1), width, size));
+        }
+        return lines.stream().limit(linesMax).map(this::leftToRight).toList();
+    }
+
+    private String withEllipsis(String line, float width, float size) {
+        String kept = line;
+        while (!kept.isEmpty() && wide(kept + "…", size) > width) {
+            kept = kept.substring(0, kept.offsetByCodePoints(kept.length(), -1));
+        }
+        return kept + "…";
     }
 
     private static List<String> paragraphs(String text) {

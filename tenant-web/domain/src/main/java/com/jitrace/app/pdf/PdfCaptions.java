@@ -3,7 +3,6 @@ package com.jitrace.app.pdf;
 import java.awt.Shape;
 import java.io.Closeable;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.apache.pdfbox.pdmodel.PDDocument;
@@ -29,17 +28,7 @@ public final class PdfCaptions implements Closeable {
 
     /** Breaks any text into printable lines; an ellipsis stands for what does not fit. */
     public List<String> wrap(String words, double size, double width, int linesMax) {
-        List<String> all = lines.of(words, (float) width, (float) size);
-        if (all.size() <= linesMax) {
-            return all;
-        }
-        List<String> kept = new ArrayList<>(all.subList(0, linesMax));
-        String last = kept.removeLast();
-        while (!last.isEmpty() && width(last + "…", size) > width) {
-            last = last.substring(0, last.offsetByCodePoints(last.length(), -1));
-        }
-        kept.add(last + "…");
-        return kept;
+        return lines.of(words, (float) width, (float) size, linesMax);
     }
 
     /** Whether the fonts have each character of a text. */

@@ -2,13 +2,15 @@ package com.jitrace.app.pdf;
 
 import com.ibm.icu.text.ArabicShaping;
 import com.ibm.icu.text.ArabicShapingException;
+import com.ibm.icu.text.UnicodeSet;
 import java.text.Normalizer;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Makes untrusted text printable: characters without a glyph and control characters, which could change the order of the text, become a box. */
+/** Makes untrusted text printable: characters without a glyph and control characters, which could change the order of the text, become a box.
+ * Characters that no screen shows are left out. */
 final class PrintableText {
     /** Replaces a character that cannot be printed. */
     static final String BOX = "□";
@@ -26,6 +28,10 @@ final class PrintableText {
             (int) Character.PRIVATE_USE,
             (int) Character.SURROGATE,
             (int) Character.UNASSIGNED);
+
+    /** Soft hyphens, zero-width spaces and the like. The two overrides of direction are not among them, because they change what a screen shows. */
+    private static final UnicodeSet INVISIBLE =
+            new UnicodeSet("[[:Default_Ignorable_Code_Point:]-[\\x{202D}\\x{202E}]]").freeze();
 
     private PrintableText() {}
 
@@ -52,11 +58,17 @@ final class PrintableText {
     }
 
     private static String cluster(String cluster, PdfFonts fonts) {
-        int[] signs = cluster.codePoints().toArray();
+        int[] signs =
+                cluster.codePoints().filter(sign -> !INVISIBLE.contains(sign)).toArray();
+        if (signs.length == 0) {
+            return "";
+        }
         if (Arrays.stream(signs).allMatch(sign -> sign == '\t' || sign == '\n' || Character.isSpaceChar(sign))) {
             return " ";
         }
         boolean steering = Arrays.stream(signs).anyMatch(sign -> STEERING.contains(Character.getType(sign)));
-        return steering || signs.length > SIGNS_OF_A_CLUSTER_MAX || !fonts.draws(signs) ? BOX : cluster;
+        return steering || signs.length > SIGNS_OF_A_CLUSTER_MAX || !fonts.draws(signs)
+                ? BOX
+                : new String(signs, 0, signs.length);
     }
 }

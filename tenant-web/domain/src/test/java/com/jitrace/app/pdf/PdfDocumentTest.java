@@ -39,7 +39,7 @@ class PdfDocumentTest {
     @Test
     void whatSteersTextIsSeenAndNotObeyed() throws IOException {
         String read = read(drawn("pay \u202E001\u202C \u0007bell \u200Bhidden \uD800 half \uFEFF"));
-        assertThat(read).contains("pay □001□ □bell □hidden □ half □");
+        assertThat(read).contains("pay □001 □bell hidden □ half");
         assertThat(read.codePoints())
                 .noneMatch(sign -> Character.getType(sign) == Character.FORMAT || sign == 7 || sign == 0xFFFD);
         assertThat(read(drawn("e" + "\u0301".repeat(50) + " marks"))).contains("□ marks");
