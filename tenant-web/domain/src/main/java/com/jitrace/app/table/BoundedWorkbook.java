@@ -7,6 +7,7 @@ import static javax.xml.stream.XMLStreamConstants.PROCESSING_INSTRUCTION;
 import static javax.xml.stream.XMLStreamConstants.START_ELEMENT;
 
 import com.jitrace.app.limit.XmlNameCounter;
+import com.jitrace.app.text.NumberParser;
 import java.io.BufferedWriter;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -319,6 +320,9 @@ public final class BoundedWorkbook {
             throw new XMLStreamException("an entity is not resolved: " + in.getLocalName());
         } else if (event == START_ELEMENT) {
             countNames(in);
+            if (in.getLocalName().equals("charset")) { // of a font, which is not copied
+                NumberParser.count(attribute(in, "val", "")).ifPresent(layouts.regionalFormats()::noteFont);
+            }
         } else if (event == PROCESSING_INSTRUCTION) {
             countName(in.getPITarget());
         }

@@ -14,7 +14,6 @@ import java.util.Locale;
  * Decimals that a format hides are kept, because rounding could bring a measured value into its tolerance.
  */
 public final class CellFormat {
-    private static final CellFormat GENERAL = new CellFormat("");
 
     private static final int CODE_CHARACTERS_MAX = 255;
     private static final int DAY_SECONDS = 86_400;
@@ -34,7 +33,15 @@ public final class CellFormat {
     private final boolean percent;
     private final boolean mask;
 
+    /** Whether a number below 1 is a time of day, although the format is one for dates. */
+    private final boolean timeOfDay;
+
     CellFormat(String written) {
+        this(written, false);
+    }
+
+    private CellFormat(String written, boolean timeOfDay) {
+        this.timeOfDay = timeOfDay;
         code = written.length() > CODE_CHARACTERS_MAX
                 ? ""
                 : written.split(";", 2)[0].replaceAll("\\[(?![hms]+])[^]]*]", "");
@@ -46,14 +53,9 @@ public final class CellFormat {
         mask = signs.matches("[-/ ]*0[-/ 0]*0[-/ ]*");
     }
 
-    /** The formats that a workbook names only by their number, because they depend on an East Asian locale. */
-    static CellFormat regional(int id) {
-        return switch (id) {
-            case 27, 36, 50, 52, 57 -> new CellFormat("ym"); // as in China
-            case 28, 29, 30, 31, 51, 53, 54, 58 -> new CellFormat("ymd");
-            case 32, 33, 34, 35, 55, 56 -> new CellFormat("h:m");
-            default -> GENERAL;
-        };
+    /** For a format that shows a date in some regions and a time in others, so that the number must tell. */
+    CellFormat orTimeOfDay() {
+        return new CellFormat(code, true);
     }
 
     /**
@@ -76,14 +78,14 @@ public final class CellFormat {
     /** @param daysLater by how many days the workbook's calendar begins later than the usual one */
     String show(BigDecimal number, int daysLater) {
         double days = number.doubleValue();
-        if (days >= 0 && days <= DAYS_MAX && day) {
+        if (days >= (timeOfDay ? 1 : 0) && days <= DAYS_MAX && day) {
             String date = date(days + daysLater);
             if (month && date.endsWith("-01")) {
                 // a typed month is stored as its first day
                 return date.substring(0, date.lastIndexOf('-'));
             }
             return time && !date.contains(":") ? date + " 00:00:00" : date;
-        } else if (days >= 0 && days <= DAYS_MAX && time) {
+        } else if (days >= 0 && days <= DAYS_MAX && (time || timeOfDay)) {
             long seconds = Math.round(days * DAY_SECONDS);
             return String.format(Locale.ROOT, "%02d:%02d:%02d", seconds / 3600, seconds / 60 % 60, seconds % 60);
         } else if (percent) {

@@ -12,6 +12,7 @@ import org.dhatim.fastexcel.reader.Sheet;
 final class WorkbookSheetMetadata {
     private final Map<String, String> partsById = new HashMap<>();
     private final Map<String, List<CellRangeAddress>> mergedByPart = new HashMap<>();
+    private final RegionalCellFormats regionalFormats = new RegionalCellFormats();
     private boolean computedOnOpening;
 
     void noteRelationship(String inPart, String id, String target) {
@@ -32,6 +33,10 @@ final class WorkbookSheetMetadata {
     /** Programs that cannot compute formulas ask for this, and store 0 as each result. */
     boolean isComputedOnOpening() {
         return computedOnOpening;
+    }
+
+    RegionalCellFormats regionalFormats() {
+        return regionalFormats;
     }
 
     MergedCells merged(Sheet sheet) {

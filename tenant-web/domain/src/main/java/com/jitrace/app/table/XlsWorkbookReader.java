@@ -21,6 +21,7 @@ import org.apache.poi.hssf.record.DateWindow1904Record;
 import org.apache.poi.hssf.record.EOFRecord;
 import org.apache.poi.hssf.record.ExtendedFormatRecord;
 import org.apache.poi.hssf.record.FilePassRecord;
+import org.apache.poi.hssf.record.FontRecord;
 import org.apache.poi.hssf.record.FormatRecord;
 import org.apache.poi.hssf.record.FormulaRecord;
 import org.apache.poi.hssf.record.LabelRecord;
@@ -52,13 +53,20 @@ final class XlsWorkbookReader {
     private static final int RECORD_HEAD_BYTES = 4;
     private static final int MERGED_RANGES_MAX = 200_000;
 
-    private record SheetLayout(BitSet hiddenRows, List<CellRangeAddress> merged) {}
+    /** A sheet whose cells are not stored row by row is sorted in memory. */
+    private static final int UNORDERED_CELLS_MAX = 300_000;
+
+    private record SheetLayout(BitSet hiddenRows, List<CellRangeAddress> merged, boolean isRowByRow) {}
+
+    /** A cell, or the text that the formula in it has as its result. */
+    private record PlacedRecord(int row, Record record) {}
 
     private final WorkbookSheets sheets;
     private final List<BoundSheetRecord> names = new ArrayList<>();
     private final List<SheetLayout> layouts = new ArrayList<>();
     private final List<Integer> formatsOfStyles = new ArrayList<>();
     private final Map<Integer, CellFormat> formats = new HashMap<>();
+    private final RegionalCellFormats regionalFormats = new RegionalCellFormats();
     private SSTRecord shared = new SSTRecord();
     private boolean from1904;
 
@@ -137,6 +145,8 @@ final class XlsWorkbookReader {
                 formatsOfStyles.add((int) style.getFormatIndex());
             } else if (record instanceof FormatRecord format) {
                 formats.put(format.getIndexCode(), new CellFormat(format.getFormatString()));
+            } else if (record instanceof FontRecord font) {
+                regionalFormats.noteFont(Byte.toUnsignedInt(font.getCharset()));
             } else if (record instanceof DateWindow1904Record calendar) {
                 from1904 = calendar.getWindowing() == 1;
             }
@@ -148,27 +158,29 @@ final class XlsWorkbookReader {
     }
 
     private static SheetLayout layout(RecordFactoryInputStream records) throws IOException {
-        SheetLayout layout = new SheetLayout(new BitSet(), new ArrayList<>());
+        BitSet hiddenRows = new BitSet();
+        List<CellRangeAddress> merged = new ArrayList<>();
+        boolean isRowByRow = true;
+        int lastRow = 0;
         begin(records);
         for (Record record = next(records); record != null; record = next(records)) {
             if (record instanceof RowRecord row && row.getZeroHeight()) {
-                layout.hiddenRows().set(row.getRowNumber());
+                hiddenRows.set(row.getRowNumber());
+            } else if (record instanceof CellValueRecordInterface cell) {
+                isRowByRow &= cell.getRow() >= lastRow;
+                lastRow = cell.getRow();
             } else if (record instanceof MergeCellsRecord cells) {
                 IntStream.range(0, cells.getNumAreas())
                         .mapToObj(cells::getAreaAt)
                         .filter(area -> area.getLastRow() > area.getFirstRow())
-                        .forEach(area -> layout.merged()
-                                .add(new CellRangeAddress(
-                                        area.getFirstRow(),
-                                        area.getLastRow(),
-                                        area.getFirstColumn(),
-                                        area.getLastColumn())));
+                        .forEach(area -> merged.add(new CellRangeAddress(
+                                area.getFirstRow(), area.getLastRow(), area.getFirstColumn(), area.getLastColumn())));
             }
-            if (layout.merged().size() > MERGED_RANGES_MAX) {
+            if (merged.size() > MERGED_RANGES_MAX) {
                 throw new IOException("a sheet has more than " + MERGED_RANGES_MAX + " merged ranges");
             }
         }
-        return layout;
+        return new SheetLayout(hiddenRows, merged, isRowByRow);
     }
 
     private SpreadsheetTableLocator best(RecordFactoryInputStream records)
@@ -186,7 +198,7 @@ final class XlsWorkbookReader {
         for (int at = 0; at < names.size(); at++) {
             SheetLayout layout = layouts.get(at);
             begin(records);
-            SheetCells cells = new SheetCells(records, layout.hiddenRows());
+            SheetCells cells = new SheetCells(records, layout);
             if (visible.contains(names.get(at))) {
                 sheets.add(
                         Optional.of(names.get(at).getSheetname()).filter(name -> visible.size() > 1),
@@ -201,36 +213,62 @@ final class XlsWorkbookReader {
     /** The records of one sheet. */
     private final class SheetCells implements WorkbookSheets.SheetRows {
         private final RecordFactoryInputStream records;
-        private final BitSet hiddenRows;
+        private final SheetLayout layout;
         private boolean ended;
         private int line;
         private int column;
 
-        SheetCells(RecordFactoryInputStream records, BitSet hiddenRows) {
+        SheetCells(RecordFactoryInputStream records, SheetLayout layout) {
             this.records = records;
-            this.hiddenRows = hiddenRows;
+            this.layout = layout;
         }
 
         @Override
         public void read() throws IOException, UnreadableTableException {
-            for (Record record = next(records); record != null; record = next(records)) {
-                if (record instanceof StringRecord result) { // of the formula before it
-                    sheets.put(line, column, result.getString());
-                } else if (record instanceof CellValueRecordInterface cell) {
-                    moveTo(cell.getRow() + 1);
-                    column = cell.getColumn();
-                    sheets.put(line, column, text(cell));
+            if (layout.isRowByRow()) {
+                for (Record record = next(records); record != null; record = next(records)) {
+                    put(record);
+                }
+                ended = true;
+            } else {
+                for (PlacedRecord placed : sortedByRow()) {
+                    put(placed.record());
                 }
             }
-            ended = true;
             moveTo(line + 1);
         }
 
+        private List<PlacedRecord> sortedByRow() throws IOException, UnreadableTableException {
+            List<PlacedRecord> cells = new ArrayList<>();
+            for (Record record = next(records); record != null; record = next(records)) {
+                if (record instanceof CellValueRecordInterface cell) {
+                    cells.add(new PlacedRecord(cell.getRow(), record));
+                } else if (record instanceof StringRecord && !cells.isEmpty()) {
+                    cells.add(new PlacedRecord(cells.getLast().row(), record));
+                }
+                if (cells.size() > UNORDERED_CELLS_MAX) {
+                    throw new UnreadableTableException("table.binary-unordered", UNORDERED_CELLS_MAX);
+                }
+            }
+            ended = true;
+            // the sort is stable, so a result stays behind its formula
+            cells.sort(Comparator.comparingInt(PlacedRecord::row));
+            return cells;
+        }
+
+        private void put(Record record) throws IOException, UnreadableTableException {
+            if (record instanceof StringRecord result) { // of the formula before it
+                sheets.put(line, column, result.getString());
+            } else if (record instanceof CellValueRecordInterface cell) {
+                moveTo(cell.getRow() + 1);
+                column = cell.getColumn();
+                sheets.put(line, column, text(cell));
+            }
+        }
+
         private void moveTo(int nextLine) throws IOException, UnreadableTableException {
-            if (nextLine < line) {
-                throw new IOException("the rows are out of order");
-            } else if (nextLine > line && line > 0) {
-                sheets.endRow(line, hiddenRows.get(line - 1));
+            if (nextLine > line && line > 0) {
+                sheets.endRow(line, layout.hiddenRows().get(line - 1));
             }
             line = nextLine;
         }
@@ -275,11 +313,11 @@ final class XlsWorkbookReader {
 
     private String shown(double number, CellValueRecordInterface cell) {
         int id = cell.getXFIndex() < formatsOfStyles.size() ? formatsOfStyles.get(cell.getXFIndex()) : 0;
-        return formats.computeIfAbsent(id, XlsWorkbookReader::builtIn).showStored(BigDecimal.valueOf(number), from1904);
+        return formats.computeIfAbsent(id, this::builtIn).showStored(BigDecimal.valueOf(number), from1904);
     }
 
-    private static CellFormat builtIn(int id) {
+    private CellFormat builtIn(int id) {
         String code = BuiltinFormats.getBuiltinFormat(id);
-        return code == null || code.startsWith("reserved") ? CellFormat.regional(id) : new CellFormat(code);
+        return code == null || code.startsWith("reserved") ? regionalFormats.of(id) : new CellFormat(code);
     }
 }

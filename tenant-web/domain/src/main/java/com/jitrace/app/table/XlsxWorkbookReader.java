@@ -119,6 +119,6 @@ public final class XlsxWorkbookReader {
         String code = cell.getDataFormatString();
         return formats.computeIfAbsent(
                 Objects.requireNonNullElse(cell.getDataFormatId(), -1),
-                id -> code == null ? CellFormat.regional(id) : new CellFormat(code));
+                id -> code == null ? layouts.regionalFormats().of(id) : new CellFormat(code));
     }
 }

@@ -4,21 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.text.LocalisableMessage;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.apache.poi.hssf.record.EOFRecord;
+import org.apache.poi.hssf.record.NumberRecord;
 import org.apache.poi.hssf.record.common.UnicodeString;
 import org.apache.poi.hssf.usermodel.HSSFCell;
 import org.apache.poi.hssf.usermodel.HSSFCellStyle;
 import org.apache.poi.hssf.usermodel.HSSFFormulaEvaluator;
 import org.apache.poi.hssf.usermodel.HSSFSheet;
 import org.apache.poi.hssf.usermodel.HSSFWorkbook;
+import org.apache.poi.poifs.filesystem.POIFSFileSystem;
 import org.apache.poi.ss.util.CellRangeAddress;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class XlsWorkbookReaderTest {
     private static final ImportTableLimits KIND = ImportTableLimits.of(
@@ -98,5 +106,70 @@ class XlsWorkbookReaderTest {
             }
         }
         assertThat(outcomes).contains("read", "table.workbook").doesNotContain("nothing");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"128,57,2027-01-01", "129,55,2027-01-01", "134,57,2027-01"})
+    void itsFontsTellWhatARegionalFormatShows(int charset, short format, String day)
+            throws IOException, UnreadableTableException {
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        try (HSSFWorkbook workbook = new HSSFWorkbook()) {
+            workbook.getFontAt(0).setCharSet(charset);
+            HSSFSheet sheet = workbook.createSheet();
+            sheet.createRow(0).createCell(0).setCellValue("生产日期");
+            number(sheet, 1, 0, 46_388, "General");
+            sheet.getRow(1).getCell(0).getCellStyle().setDataFormat(format);
+            workbook.write(file);
+        }
+        assertThat(KIND.read(file.toByteArray()).rows()).containsExactly(List.of(day));
+    }
+
+    @Test
+    void cellsArePlacedByTheirRowAndColumnInWhateverOrderTheyAreStored() throws IOException, UnreadableTableException {
+        ImportTable table = KIND.read(withNumbersLast(workbook()));
+        assertThat(table.rows()).hasSize(3).isEqualTo(KIND.read(workbook()).rows());
+        assertThat(table.notes()).contains(LocalisableMessage.of("table.hidden", 1));
+    }
+
+    @Test
+    void tooManyCellsOutOfOrderAreRefusedWithThatCause() throws IOException {
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        try (HSSFWorkbook workbook = new HSSFWorkbook()) {
+            HSSFSheet sheet = workbook.createSheet();
+            for (int row = 0; row <= 30_000; row++) {
+                sheet.createRow(row).createCell(0).setCellValue("L");
+                for (int column = 1; column < 10; column++) {
+                    sheet.getRow(row).createCell(column).setCellValue(column);
+                }
+            }
+            workbook.write(file);
+        }
+        assertThatThrownBy(() -> KIND.read(withNumbersLast(file.toByteArray())))
+                .hasMessageContaining("table.binary-unordered");
+    }
+
+    /** Moves the records of numbers to the end of the last sheet, which must be the only one that has any. */
+    private static byte[] withNumbersLast(byte[] workbook) throws IOException {
+        ByteArrayOutputStream records = new ByteArrayOutputStream();
+        ByteArrayOutputStream numbers = new ByteArrayOutputStream();
+        try (POIFSFileSystem from = new POIFSFileSystem(new ByteArrayInputStream(workbook));
+                POIFSFileSystem to = new POIFSFileSystem()) {
+            byte[] bytes = from.createDocumentInputStream("Workbook").readAllBytes();
+            ByteBuffer heads = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+            int at = 0;
+            while (at + 4 <= bytes.length) {
+                int length = 4 + heads.getShort(at + 2);
+                if (heads.getShort(at) == EOFRecord.sid) {
+                    numbers.writeTo(records);
+                    numbers.reset();
+                }
+                (heads.getShort(at) == NumberRecord.sid ? numbers : records).write(bytes, at, length);
+                at += length;
+            }
+            to.createDocument(new ByteArrayInputStream(records.toByteArray()), "Workbook");
+            ByteArrayOutputStream file = new ByteArrayOutputStream();
+            to.writeFilesystem(file);
+            return file.toByteArray();
+        }
     }
 }

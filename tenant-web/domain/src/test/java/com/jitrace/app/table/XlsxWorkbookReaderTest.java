@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A workbook is read as a spreadsheet program shows it. */
 class XlsxWorkbookReaderTest {
@@ -60,6 +62,32 @@ class XlsxWorkbookReaderTest {
             assertThat(SomeWorkbooks.faultsIn(table, 0)).isEmpty();
             assertThat(SomeWorkbooks.faultsIn(table, 1)).as(cell).contains("table.not-computed [2, lot");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "128, 56, 46393, 2027-01-06",
+        "129, 34, 46388, 2027-01-01",
+        "128, 55, 46388, 2027-01",
+        "128, 57, 46388, 2027-01-01",
+        "136, 27, 46388, 2027-01-01",
+        "0, 57, 46388, 2027-01-01",
+        "134, 57, 46388, 2027-01",
+        "134, 55, 0.5, 12:00:00",
+        "136, 53, 0.5, 12:00:00",
+        "134, 35, 46393.5, 2027-01-06 12:00:00"
+    })
+    void aRegionalFormatIsReadAsInTheRegionOfTheFonts(int charset, int format, String stored, String shown)
+            throws UnreadableTableException {
+        byte[] workbook = SomeWorkbooks.of(Map.of(
+                "xl/styles.xml",
+                """
+                <styleSheet><fonts><font><charset val='1'/></font><font><charset val='%d'/></font></fonts>
+                <cellXfs><xf numFmtId='0'/><xf numFmtId='%d'/></cellXfs></styleSheet>""".formatted(charset, format),
+                "xl/worksheets/sheet1.xml",
+                "<worksheet><sheetData>%s<row>%s<c s='1'><v>%s</v></c></row></sheetData></worksheet>"
+                        .formatted(HEADER, text("K1"), stored)));
+        assertThat(KIND.read(workbook).rows()).containsExactly(List.of("K1", shown));
     }
 
     @Test
