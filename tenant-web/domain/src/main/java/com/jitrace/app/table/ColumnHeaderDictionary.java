@@ -400,6 +400,13 @@ public enum ColumnHeaderDictionary implements Predicate<String> {
             "((no?|numero)de)?coulee",
             "((no?|numero)de)?colada"),
     SUPPLIER(CellValueKind.NAME, "supplier(name)?", "供应商(名称)?", "lieferant", "fournisseur", "proveedor"),
+    SUPPLIER_NUMBER(
+            CellValueKind.IDENTIFIER,
+            "(supplier|vendor)(no|nr|number|code|id)",
+            "供应商(编号|编码|代码)",
+            "lieferanten(nr|nummer)",
+            "(code|no?|numero)(de|du)?fournisseur",
+            "(codigo|no?|numero)(de|del)?proveedor"),
     STEP(CellValueKind.TEXT, "(business)?step", "步骤", "schritt", "etape", "paso"),
     CERTIFICATE(
             CellValueKind.TEXT, "certificate", "证书|质保书|合格证|材质证明书?|质量证明书?", "zertifikat", "certificat", "certificado");

@@ -34,15 +34,18 @@ record PartnerFileRow(int line, PartnerForm form) {
             "partnership", BilingualText.of("column.state"), List.of(ImportField.titled("column.state")));
     private static final Predicate<String> ENDED = ImportField.titled("partnership.ENDED");
 
+    private static final ImportField NAME = ImportField.of(
+                    "name",
+                    ColumnHeaderDictionary.COMPANY,
+                    ColumnHeaderDictionary.NAME,
+                    ColumnHeaderDictionary.PARTNER,
+                    ColumnHeaderDictionary.DEALER_NAME,
+                    ColumnHeaderDictionary.CUSTOMER,
+                    ColumnHeaderDictionary.SUPPLIER)
+            .required();
+
     private static final List<ImportField> OF_EVERY_PATRON = List.of(
-            ImportField.of(
-                            "name",
-                            ColumnHeaderDictionary.COMPANY,
-                            ColumnHeaderDictionary.NAME,
-                            ColumnHeaderDictionary.PARTNER,
-                            ColumnHeaderDictionary.DEALER_NAME,
-                            ColumnHeaderDictionary.CUSTOMER)
-                    .required(),
+            NAME,
             ImportField.of("login", ColumnHeaderDictionary.LOGIN),
             ImportField.of("kind", ColumnHeaderDictionary.TYPE, ColumnHeaderDictionary.ROLE),
             ImportField.of("places", ColumnHeaderDictionary.SALES_AREA, ColumnHeaderDictionary.PLACES),
@@ -72,6 +75,11 @@ record PartnerFileRow(int line, PartnerForm form) {
                     field.id().equals(NUMBER) ? field.orCalled(ImportField.titled("table.field." + NUMBER)) : field);
             fields.add(STATE);
         }
+        // in a list of dealers, a supplier's number is that of somebody else
+        if (table.header().stream().filter(NAME::isCalled).allMatch(ColumnHeaderDictionary.SUPPLIER)) {
+            fields.replaceAll(field ->
+                    field.id().equals(NUMBER) ? field.orCalled(ColumnHeaderDictionary.SUPPLIER_NUMBER) : field);
+        }
         return fields;
     }
 
@@ -83,18 +91,24 @@ record PartnerFileRow(int line, PartnerForm form) {
         return ended;
     }
 
+    static boolean listsSuppliers(ImportFileCheck check) {
+        return ColumnHeaderDictionary.SUPPLIER.test(check.file().header("name"));
+    }
+
     static PartnerFileRow read(FieldRow row, PartnerAdmitter patron, ImportFileCheck check) {
         Optional<Boolean> admits = YesNoParser.read(row.text("admits"));
         if (admits.isEmpty() && !SpellingNormaliser.fold(row.text("admits")).isEmpty()) {
             check.fault(row.fault("admits", "table.yes-or-no", row.text("admits")));
         }
+        AuthorisationPreset usualKind =
+                listsSuppliers(check) ? AuthorisationPreset.SUPPLIER : AuthorisationPreset.DISTRIBUTOR;
         return new PartnerFileRow(
                 row.line(),
                 new PartnerForm(
                         row.text("name"),
                         row.text("login").toLowerCase(Locale.ROOT),
                         "",
-                        row.text("kind").isEmpty() ? AuthorisationPreset.DISTRIBUTOR.name() : row.text("kind"),
+                        row.text("kind").isEmpty() ? usualKind.name() : row.text("kind"),
                         row.text("places"),
                         row.text("days").isEmpty()
                                 ? PartnerForm.USUAL_DAYS

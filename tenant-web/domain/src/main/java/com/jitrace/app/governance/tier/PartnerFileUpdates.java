@@ -53,6 +53,11 @@ final class PartnerFileUpdates {
         PartnerForm form = row.form();
         boolean renames =
                 !form.name().isEmpty() && directory.numbered(row.number()).isPresent();
+        // an ERP counts suppliers and customers apart, so the number may be a dealer's
+        if (renames && !form.name().equals(before.name()) && PartnerFileRow.listsSuppliers(check)) {
+            check.fault(
+                    row.locate(FieldFault.of(PartnerDetailsValidator.NUMBER, "partners.number-taken", before.name())));
+        }
         PartnerDirectoryEntry after = new PartnerDirectoryEntry(
                 before.party(),
                 renames ? form.name() : before.name(),

@@ -53,6 +53,29 @@ class ListedPartnersIT {
     }
 
     @Test
+    void aListOfSuppliersAdmitsSuppliers() {
+        upload("供应商编码,供应商名称,销售区域", "GYS-1,宁德电芯厂,福建省");
+        assertThat(only("GYS-1").getString("name")).isEqualTo("宁德电芯厂");
+        String party = only("GYS-1").getString("party");
+        assertThat(ADMIN.list("partners/authorisations"))
+                .filteredOn(row -> row.getString("to").equals(party))
+                .singleElement()
+                .satisfies(row -> assertThat(row.get("acts"))
+                        .asString()
+                        .contains("commission")
+                        .doesNotContain("sell"));
+    }
+
+    @Test
+    void aSuppliersNumberDoesNotRenameTheDealerThatHasTheSame() {
+        upload(HEADER, "1,N-001,同号商行,,,,,广东省");
+        assertThat(ADMIN.csv("tiers/imports", "供应商编码,供应商名称", "N-001,同号铸造厂").faults())
+                .containsExactly("partners.number-taken");
+        APPLICATION.settle();
+        assertThat(only("N-001").getString("name")).isEqualTo("同号商行");
+    }
+
+    @Test
     void aFileWithAFaultChangesNothing() {
         upload(HEADER, "1,B-1,原名商行,,,,,广东省", "2,B-7,同名商行,,,,,广东省", "3,B-8,同名商行,,,,,广东省");
         assertThat(ADMIN.csv(
