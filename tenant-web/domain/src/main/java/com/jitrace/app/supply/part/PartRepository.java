@@ -102,6 +102,25 @@ public class PartRepository {
                 serials);
     }
 
+    /** The rows {@code lot, ref, first_index, last_index} of the records that name a lot, without those that the chain refused. */
+    public static Sql withLots() {
+        return Sql.of("""
+                SELECT lot, ref, first_index, last_index FROM part_record r
+                WHERE lot <> '' AND NOT EXISTS (SELECT 1 FROM outbox o WHERE o.id = r.outbox_id AND o.state = 'REFUSED')""");
+    }
+
+    /** Whether parts of these part numbers that have serials of their own are recorded with this lot or heat. */
+    public boolean isLotOfPieces(String number, Collection<String> products) {
+        return Sql.of(
+                                "SELECT EXISTS (SELECT 1 FROM part_record WHERE (lot = ? OR heat = ?) AND serial NOT IN ('', ?) AND product_id IN (?))",
+                                number,
+                                number,
+                                number,
+                                products)
+                        .number(session)
+                > 0;
+    }
+
     /** Those of these serial numbers that a record of this part number has. */
     public Set<String> usedSerials(String product, List<String> serials) {
         return serials.isEmpty()

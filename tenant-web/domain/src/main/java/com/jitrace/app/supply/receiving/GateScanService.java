@@ -35,6 +35,7 @@ import com.jitrace.chain.entry.EventGoods;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -135,7 +136,7 @@ public class GateScanService {
         SignedInUser who = unitOfWork.user();
         OrganisationParties self = partFactCollector.self(who.organisation());
         List<Answer> answers = new ArrayList<>();
-        Map<String, Code> codes = codeLookup.read(
+        Map<String, Code> codes = readCodes(
                 who.organisation(), scans.stream().map(GateScanInput::seen).toList());
         for (GateScanInput scan : scans) {
             Asked asked = new Asked(who, self, scan, clientId(scan), Optional.ofNullable(codes.get(scan.seen())));
@@ -152,6 +153,21 @@ public class GateScanService {
             answers.add(named(answer, partFactCollector.names(who.organisation(), seen.products())));
         }
         return answers;
+    }
+
+    /** A typed serial in small letters that names nothing stands for the one in capitals. */
+    private Map<String, Code> readCodes(OrganisationId self, List<String> texts) {
+        Map<String, Code> codes = new HashMap<>(codeLookup.read(self, texts));
+        Map<String, String> capitals = new HashMap<>();
+        texts.stream()
+                .filter(text -> !codes.containsKey(text))
+                .forEach(text -> GateScanText.inCapitals(text).ifPresent(other -> capitals.put(text, other)));
+        if (!capitals.isEmpty()) {
+            Map<String, Code> found = codeLookup.read(self, capitals.values());
+            capitals.forEach(
+                    (text, other) -> Optional.ofNullable(found.get(other)).ifPresent(code -> codes.put(text, code)));
+        }
+        return codes;
     }
 
     private static Answer named(Answer answer, String names) {
@@ -172,7 +188,7 @@ public class GateScanService {
     /** Judges those of these scans whose records have come. A good part is not accepted until it is fetched from among the others and scanned. */
     void judgeAgain(OrganisationId organisation, List<WaitingGateScanRepository.WaitingScan> scans) {
         OrganisationParties self = partFactCollector.self(organisation);
-        Map<String, Code> codes = codeLookup.read(
+        Map<String, Code> codes = readCodes(
                 organisation,
                 scans.stream().map(WaitingGateScanRepository.WaitingScan::seen).toList());
         scans.stream().filter(waiting -> codes.containsKey(waiting.seen())).forEach(waiting -> {
@@ -249,6 +265,7 @@ public class GateScanService {
                         && otherwise instanceof GateScanFacts.Mistyped
                         && GateScanText.mayBeMark(asked.scan().seen())
                         && partMakerQueries.anyHasMarks(expected.products())
+                        && !partRepository.isLotOfPieces(asked.scan().seen().strip(), expected.products())
                 : partFactCollector.lacksRecord(asked.self(), part.getFirst());
         return new Seen(
                 height,

@@ -2,6 +2,7 @@ package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.ScannedLabelText;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Reads a scanned text: a link, a GS1 element string in the form of scanners or of printed labels, or the code itself. */
@@ -26,6 +27,12 @@ sealed interface GateScanText {
                 && ScannedLabelText.printed(seen)
                         .filter(mark -> !mark.hasGtin() && mark.number().isPresent())
                         .isPresent();
+    }
+
+    /** Present for a text whose letters are all small, as people type a serial. */
+    static Optional<String> inCapitals(String seen) {
+        return Optional.of(seen.toUpperCase(Locale.ROOT))
+                .filter(capitals -> !capitals.equals(seen) && seen.equals(seen.toLowerCase(Locale.ROOT)));
     }
 
     static GateScanText of(String seen) {

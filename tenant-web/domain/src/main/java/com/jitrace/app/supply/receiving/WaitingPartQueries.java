@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
 import com.jitrace.app.goods.serial.PrintedSerial;
@@ -11,21 +13,28 @@ import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.GatePartStatus;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.app.supply.gate.ReceivingGate;
+import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.sync.readmodel.WhereaboutsQueries;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Lists the parts that wait at a gate to be fetched, measured or decided about. */
@@ -43,6 +52,9 @@ public class WaitingPartQueries {
         ? WHERE p.state IN ('ASIDE', 'MEASURE', 'FETCH') AND r.status = 'released'
           AND (r.addressee = ? OR p.reasons = 'PUT_ASIDE' AND r.custodian = ? AND r.addressee = '')""";
     private static final Sql GOODS = Sql.of("IF(p.unit_id = '', CONCAT(p.ref, '/', p.item_index), p.unit_id)");
+    private static final Sql WITH_LOTS = Sql.of(
+            "receiving_part p JOIN (?) l ON l.ref = p.ref AND p.item_index BETWEEN l.first_index AND l.last_index",
+            PartRepository.withLots());
     private static final String ROWS = """
         SELECT g.*, (SELECT name FROM product WHERE id = g.product) AS part,
                COALESCE((SELECT name FROM partner WHERE party_id = g.sender), '') AS supplier,
@@ -102,13 +114,14 @@ public class WaitingPartQueries {
         }
     }
 
-    /** The names of the part number, its sender and the gate. */
-    public record Origin(String part, String supplier, String gate) {}
+    /** The names of the part number, its sender and the gate, and the maker's lots. */
+    public record Origin(String part, String supplier, String gate, List<String> lots) {}
 
     private final Databases databases;
     private final PartFactCollector partFactCollector;
     private final ItemCodeAccessService itemCodeAccessService;
     private final UnitLabelRepository unitLabelRepository;
+    private final CodeLookup codeLookup;
     private final CurrentUser user;
     private final Session session;
 
@@ -118,12 +131,14 @@ public class WaitingPartQueries {
             PartFactCollector partFactCollector,
             ItemCodeAccessService itemCodeAccessService,
             UnitLabelRepository unitLabelRepository,
+            CodeLookup codeLookup,
             CurrentUser user,
             Session session) {
         this.databases = databases;
         this.partFactCollector = partFactCollector;
         this.itemCodeAccessService = itemCodeAccessService;
         this.unitLabelRepository = unitLabelRepository;
+        this.codeLookup = codeLookup;
         this.user = user;
         this.session = session;
     }
@@ -152,7 +167,7 @@ public class WaitingPartQueries {
                                 GOODS,
                                 lying(self.brandParty()),
                                 true,
-                                SqlList.containing(query.text(), "part, supplier, gate_name")),
+                                matching(self.organisation(), query.text())),
                         "since DESC, ref, item")
                 .sortable("part", "part")
                 .sortable("items", "parts")
@@ -160,6 +175,50 @@ public class WaitingPartQueries {
         return databases
                 .inTransaction(self.organisation(), () -> list.keys(session, query))
                 .load(goods -> list(Sql.of("? IN (?)", GOODS, goods), Sql.of("FIELD(goods, ?)", goods)));
+    }
+
+    /** Codes are not stored, so a code, a serial or a unit's number must be whole, as a scanner gives it. */
+    private Sql matching(OrganisationId self, String text) {
+        List<Sql> ways = new ArrayList<>(List.of(SqlList.containing(text, "part, supplier, gate_name")));
+        if (!text.isEmpty()) {
+            ways.add(Sql.of("goods IN (SELECT ? FROM ? WHERE l.lot = ?)", GOODS, WITH_LOTS, text));
+            Optional<Code> code = codeLookup.read(self, text);
+            databases
+                    .inTransaction(
+                            self,
+                            () -> code.flatMap(found -> codeLookup.locate(self, found))
+                                    .map(item -> isItem(item.ref(), item.index()))
+                                    .or(() -> unitLabelRepository
+                                            .unit(GateScanText.label(text))
+                                            .map(WaitingPartQueries::isInUnit)))
+                    .ifPresent(parts ->
+                            ways.add(Sql.of("goods IN (SELECT ? FROM receiving_part p WHERE ?)", GOODS, parts)));
+            Arrays.stream(GateRefusalReason.values())
+                    .filter(reason -> isShownWith(reason, text))
+                    .forEach(reason ->
+                            ways.add(Sql.of("FIND_IN_SET(?, REPLACE(reasons, ' ', ',')) > 0", reason.name())));
+        }
+        return Sql.of("(?)", Sql.joined(" OR ", ways));
+    }
+
+    private static boolean isShownWith(GateRefusalReason reason, String text) {
+        return reason != GateRefusalReason.IN_UNIT
+                && Stream.of(Language.ENGLISH, Language.CHINESE)
+                        .map(language -> Texts.in(language).say("receiving.reason." + reason))
+                        .anyMatch(shown -> shown.toLowerCase(Locale.ROOT).contains(text.toLowerCase(Locale.ROOT)));
+    }
+
+    private static Sql isItem(String ref, int index) {
+        return Sql.of("p.ref = ? AND p.item_index = ?", ref, index);
+    }
+
+    private static Sql isInUnit(String unit) {
+        return Sql.of("p.unit_id = ?", unit);
+    }
+
+    private List<String> lots(Sql parts) {
+        return Sql.of("SELECT DISTINCT l.lot FROM ? WHERE ? ORDER BY l.lot LIMIT ?", WITH_LOTS, parts, ROWS_MAX)
+                .texts(session);
     }
 
     /** What the clerk of this gate must still fetch, measure or take out of the stock; newest first. */
@@ -206,7 +265,11 @@ public class WaitingPartQueries {
         return new WaitingPart(
                 goods,
                 label,
-                new Origin(row.getString("part"), row.getString("supplier"), row.getString("gate_name")),
+                new Origin(
+                        row.getString("part"),
+                        row.getString("supplier"),
+                        row.getString("gate_name"),
+                        lots(loose ? isItem(row.getString("ref"), row.getInt("item")) : isInUnit(goods))),
                 row.getInt("parts"),
                 state,
                 Arrays.stream(GateRefusalReason.values())

@@ -118,6 +118,28 @@ class GateScanServiceTest {
     }
 
     @Test
+    void aPartThatWasPutAsideIsFoundByItsCodeItsLotOrItsReason() {
+        TestWorks works = new TestWorks(2);
+        works.register(0, 0, "L-77", "2,61");
+        works.register(1, 1, "L-78", GOOD);
+        works.ship(0, 1);
+        String gate = works.gate(new SamplingPlan(SamplingPlan.Plan.EVERY, 1));
+        assertThat(List.of(works.scan(gate, works.code(0)), works.scan(gate, works.code(1))))
+                .containsExactly(TOO_THICK, "MEASURE");
+        Map.of(works.code(0), 0, works.code(1), 1, "l-78", 1, "Tolerance", 0, "公差", 0)
+                .forEach((text, index) -> assertThat(found(works, text))
+                        .as(text)
+                        .extracting(part -> part.label() + " " + part.origin().lots())
+                        .containsExactly(works.code(index) + " [L-" + (77 + index) + "]"));
+    }
+
+    private static List<WaitingPartQueries.WaitingPart> found(TestWorks works, String text) {
+        return works.clerk(
+                WaitingPartQueries.class,
+                queries -> queries.page(new ListQuery(text, "", false, 1, 10)).rows());
+    }
+
+    @Test
     void theFirstPartsOfEachLotThatTheMakerWroteAreMeasured() {
         List<String> lots = List.of("L-1", "L-1", "L-2", "L-2");
         IntStream.range(0, lots.size()).forEach(at -> WORKS.register(80 + at, 80 + at, lots.get(at), GOOD));

@@ -242,6 +242,20 @@ class SupplierSheetsIT {
     }
 
     @Test
+    void aSerialThatIsTypedInSmallLettersIsItsPart() {
+        TestFoundry foundry = TestFoundry.listed(BRAND, true, "PIECE");
+        foundry.enter("BMS27A001,H1,12,");
+        TestGate.assertDecision(TestGate.open(BRAND, foundry.part()).scan("bms27a001"), "ACCEPT");
+    }
+
+    @Test
+    void theHeatOfRecordedPiecesDoesNotWaitForARecord() {
+        TestFoundry foundry = TestFoundry.listed(BRAND, true, "PIECE");
+        foundry.enter("K-1,H8801,12,");
+        TestGate.assertDecision(TestGate.open(BRAND, foundry.part()).scan("H8801"), "REJECT", "MISTYPED");
+    }
+
+    @Test
     void aLateSuppliersPartWaitsTooAndItsCustomerCanEnterTheRecord() {
         TestPartner maker = BRAND.newPartner("Late");
         TestSupply supply = TestSupply.drawn(BRAND, maker, 2);

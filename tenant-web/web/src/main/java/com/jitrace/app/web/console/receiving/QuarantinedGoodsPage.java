@@ -10,6 +10,7 @@ import com.jitrace.app.web.console.list.ListUrlState;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What lies at the gates, with the decisions that end it. */
@@ -40,6 +41,22 @@ public class QuarantinedGoodsPage {
 
     public DatabasePagedListSource<WaitingPartQueries.WaitingPart> rows() {
         return waitingPartQueries::page;
+    }
+
+    public String lots(WaitingPartQueries.WaitingPart part) {
+        return String.join(", ", part.origin().lots());
+    }
+
+    public String reasons(WaitingPartQueries.WaitingPart part) {
+        return part.reasons().stream()
+                .map(reason -> consolePageContext.say("receiving.reason." + reason))
+                .collect(Collectors.joining(consolePageContext.text().betweenSentences()));
+    }
+
+    public String findings(WaitingPartQueries.WaitingPart part) {
+        return part.findings().stream()
+                .map(finding -> finding.in(consolePageContext.text()))
+                .collect(Collectors.joining(consolePageContext.text().betweenSentences()));
     }
 
     /** The goods that the open dialog is about. */
