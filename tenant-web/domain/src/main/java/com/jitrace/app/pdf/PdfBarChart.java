@@ -53,7 +53,9 @@ public record PdfBarChart(List<String> labels, List<Series> series, Locale local
             for (int one = 0; one < series.size(); one++) {
                 float height = HEIGHT * Math.max(0, series.get(one).amounts().get(group)) / (STEPS * step);
                 pages.moveTo(base + height);
-                pages.box(left + (one + 0.5f) * barWidth, barWidth, height, COLOURS.get(one));
+                if (height > 0) {
+                    pages.box(left + (one + 0.5f) * barWidth, barWidth, height, COLOURS.get(one));
+                }
             }
             pages.moveTo(base - 2);
             pages.line(

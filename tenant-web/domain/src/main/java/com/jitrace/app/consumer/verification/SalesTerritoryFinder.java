@@ -10,11 +10,13 @@ import com.jitrace.app.sync.readmodel.AuthorisationIndex;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.MovementOnBehalfDetector;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Finds where an item of one product may be offered. Goods fit their holder's territory of the day they were shipped, and that of today.
@@ -67,25 +69,20 @@ public record SalesTerritoryFinder(
     ItemExpectedLocation wayOf(
             ItemState state, List<Verdict.Step> journey, boolean missing, GoodsMarkKind mark, Holder known) {
         String holder = holderOf(state);
-        Optional<Verdict.Step> last = journey.stream()
-                // where a buyer opened the item is no place of its channel, or diverted goods would fit there
-                .filter(step ->
-                        !step.event().region().isEmpty() && step.aboutSeal().isEmpty())
+        Optional<Verdict.Step> last = IntStream.range(0, journey.size())
+                .filter(at -> tellsWhereItIs(journey, at, state))
+                .mapToObj(journey::get)
                 .reduce((earlier, later) -> later);
         String region = last.map(step -> step.event().region()).orElse("");
         String place = last.flatMap(step -> AdministrativeDivisions.of(region, step.city()))
                 .orElse(region);
         if (!isPartner(holder)) {
-            // goods that were taken back from an ended partner may have been sold long ago
-            boolean neverShipped = journey.stream()
-                    .map(Verdict.Step::event)
-                    .noneMatch(event -> event.act().equals("ship") && isPartner(event.toParty()));
             return new ItemExpectedLocation(
                     holder,
                     false,
                     new ItemExpectedLocation.LastRecord(region, place, true),
                     new ItemExpectedLocation.Destination(markets(List.of()), cityOf(place), known.hidden()),
-                    new ItemExpectedLocation.Shipping(state.unit(), known.awaitsShipment() && neverShipped),
+                    new ItemExpectedLocation.Shipping(state.unit(), known.awaitsShipment() && !wasReclaimed(journey)),
                     missing,
                     false,
                     mark);
@@ -117,6 +114,44 @@ public record SalesTerritoryFinder(
                 missing,
                 authorisations.of(holder).stream().noneMatch(one -> one.lasts(time) && one.from() <= time),
                 mark);
+    }
+
+    /**
+     * Whether a step's place is one of the item's channel. Where a buyer opened it is not, nor is the place of a record that was taken back or of a sale
+     * that has been undone: diverted goods would fit there.
+     */
+    private static boolean tellsWhereItIs(List<Verdict.Step> journey, int at, ItemState state) {
+        ItemJourneyStep event = journey.get(at).event();
+        if (event.region().isEmpty()
+                || journey.get(at).aboutSeal().isPresent()
+                || event.act().equals("correct")) {
+            return false;
+        } else if (event.act().equals("sell")) {
+            return !state.status().equals(ItemState.RELEASED);
+        }
+        return at + 1 == journey.size() || !undoes(journey, at + 1);
+    }
+
+    private static boolean undoes(List<Verdict.Step> journey, int at) {
+        return journey.get(at).event().act().equals("correct")
+                || (journey.get(at).event().isOrderOfTheBrand()
+                        && stepsOnBehalf(journey).isRestoration(at));
+    }
+
+    /** Whether the brand has ordered it back with all the stock of an ended partner, which may have sold it long ago. */
+    private static boolean wasReclaimed(List<Verdict.Step> journey) {
+        for (int at = journey.size() - 1; at >= 0; at--) {
+            ItemJourneyStep event = journey.get(at).event();
+            if (event.act().equals("ship") && (event.isOrderOfTheBrand() || !event.isToItself())) {
+                return event.isOrderOfTheBrand() && !stepsOnBehalf(journey).isMeans(at);
+            }
+        }
+        return false;
+    }
+
+    private static MovementOnBehalfDetector stepsOnBehalf(List<Verdict.Step> journey) {
+        return new MovementOnBehalfDetector(
+                journey.stream().map(Verdict.Step::event).toList());
     }
 
     /** Whether the goods were delivered after somebody else than their holder recorded a place. */

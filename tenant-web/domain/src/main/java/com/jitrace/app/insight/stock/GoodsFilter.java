@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Which groups of goods a list shows; "" leaves a side open.
  *
- * @param text part of a product's name or GTIN, or a batch
+ * @param text part of a product's name or GTIN, a batch, or an own lot's number
  * @param holder party id of the holder or the receiver, or {@link #SELF}
  * @param place ISO 3166 country or region
  */

@@ -15,6 +15,7 @@ import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.sync.readmodel.GoodsSumQueries;
+import com.jitrace.app.sync.readmodel.ItemQueries;
 import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import com.jitrace.app.sync.readmodel.UnitStockQueries;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -158,7 +159,7 @@ public class GoodsListQueries {
         return Sql.of(
                         "? AND ? AND ?",
                         stage(filter, arrivals),
-                        goodsNameQueries.batches(filter.text(), filter.product()),
+                        named(filter),
                         filter.place().isEmpty()
                                 ? at("")
                                 : at(
@@ -171,6 +172,19 @@ public class GoodsListQueries {
                         arrivals.isDelivered(),
                         holders,
                         filter.holder().equals(GoodsFilter.SELF));
+    }
+
+    /** The text names a product, a batch, or the number of one of the organisation's own lots. */
+    private Sql named(GoodsFilter filter) {
+        Sql batches = goodsNameQueries.batches(filter.text(), filter.product());
+        return filter.text().isEmpty()
+                ? batches
+                : Sql.of(
+                        "(? OR ? AND ref IN (SELECT r.ref FROM (?) r JOIN production_lot l ON l.id = r.lot WHERE l.label = ?))",
+                        batches,
+                        goodsNameQueries.batches("", filter.product()),
+                        ItemQueries.rangesWithLot(),
+                        filter.text());
     }
 
     private Sql stage(GoodsFilter filter, DeliveryStateQueries arrivals) {

@@ -1,9 +1,11 @@
 package com.jitrace.app.supply.quality;
 
+import com.google.zxing.Result;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.notification.GoodsNames;
 import com.jitrace.app.organisation.notification.NewNotification;
 import com.jitrace.app.organisation.notification.NotificationCreator;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -32,6 +34,7 @@ class HolderWarningListener implements DomainEventListener {
     private final NotificationCreator notificationCreator;
     private final FaultAffectedItemFinder faultAffectedItemFinder;
     private final QualityNoticeRepository qualityNoticeRepository;
+    private final GoodsNames goodsNames;
 
     @Inject
     HolderWarningListener(
@@ -40,7 +43,9 @@ class HolderWarningListener implements DomainEventListener {
             WhereUsedFinder whereUsedFinder,
             NotificationCreator notificationCreator,
             FaultAffectedItemFinder faultAffectedItemFinder,
-            QualityNoticeRepository qualityNoticeRepository) {
+            QualityNoticeRepository qualityNoticeRepository,
+            GoodsNames goodsNames) {
+        this.goodsNames = goodsNames;
         this.faultAffectedItemFinder = faultAffectedItemFinder;
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
@@ -136,7 +141,25 @@ class HolderWarningListener implements DomainEventListener {
                                 partner,
                                 Set.of(Role.SUPPLIER, Role.DISTRIBUTOR),
                                 event,
-                                new NewNotification(kind, brandName + " · " + named(items), "/console/home.xhtml"))));
+                                new NewNotification(
+                                        kind,
+                                        brandName + " · " + named(items),
+                                        "/console/home.xhtml",
+                                        false,
+                                        products(brand, items)))));
+    }
+
+    /** With their lots. */
+    private String products(OrganisationId brand, List<TraceOrigin.Stretch> items) {
+        return items.stream()
+                .limit(RANGES_NAMED_MAX)
+                .map(some -> goodsNames.of(
+                        brand,
+                        some.ref() + " " + (some.span().first() + 1) + "–"
+                                + (some.span().last() + 1)))
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .collect(Collectors.joining(", "));
     }
 
     /** As labels number them, from 1. */

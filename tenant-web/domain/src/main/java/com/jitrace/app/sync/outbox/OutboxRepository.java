@@ -12,6 +12,7 @@ import com.jitrace.chain.signing.SignedBatch;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ import org.hibernate.Session;
 /** The rows of an outbox that are not final, refused or held, in the caller's transaction. Rows that share a signed batch change together. */
 @Dependent
 public class OutboxRepository {
+    private static final int SEARCHED_ROWS_MAX = 100_000;
 
     /** The {@code open_item} of an open row that does anything but sell items with one index. */
     static final int NO_SINGLE_ITEM = -1;
@@ -396,6 +398,17 @@ public class OutboxRepository {
 
     List<PendingCountersignatureService.HeldDecision> lockAllHeld() {
         return readHeld(Sql.of("FOR UPDATE"));
+    }
+
+    /** The newest certified decisions of these kinds. No index has the time, so it looks only at so many rows. */
+    public List<Long> certifiedSince(Collection<String> subjects, long since, int rowsMax) {
+        return Sql.of(
+                        "SELECT id FROM outbox WHERE id > (SELECT MAX(id) FROM outbox) - ? AND state = 'FINAL' AND subject IN (?) AND created_at >= ? ORDER BY id DESC LIMIT ?",
+                        SEARCHED_ROWS_MAX,
+                        subjects,
+                        since,
+                        rowsMax)
+                .list(session, row -> row.getLong("id"));
     }
 
     List<OutboxMessage> newest(int rowsMax) {

@@ -205,6 +205,11 @@ public class ItemJourneyStep {
         return fromParty.isEmpty() ? author : fromParty;
     }
 
+    /** Whether it is a shipment that the brand has ordered in the custodian's place. */
+    public boolean isOrderOfTheBrand() {
+        return !fromParty.isEmpty();
+    }
+
     /** Whether it is a shipment to its own sender: between two sites, or of parts that a gate keeps out of the stock. */
     public boolean isToItself() {
         return act.equals("ship") && sender().equals(toParty);

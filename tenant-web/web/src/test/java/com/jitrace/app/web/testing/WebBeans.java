@@ -119,6 +119,7 @@ public final class WebBeans implements Extension {
     /** Beans of the console that tests call without Faces, or with {@link TestFacesMessages}. */
     private static final List<String> OF_PAGES = List.of(
             "console.goods.MovementResultMessages",
+            "console.goods.RecordedGoodsWording",
             "console.layout.ApprovalWording",
             "console.layout.PostRecordingWarnings",
             "console.layout.SubmissionList",

@@ -13,7 +13,7 @@ public final class MovementTimeLimits {
     /** A shop may close for weeks with sales left in its till. An even older time is more likely a wrong clock. */
     private static final Duration SALE_AGE_MAX = Duration.ofDays(90);
     /** An hour less than the validators allow, for the way to them. */
-    private static final long AGE_MILLIS_MAX = com.jitrace.chain.entry.ChainLimits.EVENT_AGE_MILLIS_MAX - 3_600_000L;
+    public static final long AGE_MILLIS_MAX = com.jitrace.chain.entry.ChainLimits.EVENT_AGE_MILLIS_MAX - 3_600_000L;
 
     /** A spreadsheet's count of days, in a cell without a format. */
     private static final Pattern DAYS = Pattern.compile("[0-9]{5}(\\.[0-9]{1,20})?");

@@ -11,6 +11,7 @@ import jakarta.inject.Named;
 import jakarta.json.JsonArrayBuilder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The twelve months on a brand's overview, and the chart of any such summary. */
@@ -38,7 +39,8 @@ public class BusinessSummaryView {
 
     /** The address of the rows that a key figure sums up, the largest first. */
     public String rowsOf(BusinessSummary.KeyFigure figure) {
-        return ROWS + "partner&sort=-" + figure.id();
+        boolean isValue = summary().isPriced() && Set.of("shipped", "diverted").contains(figure.id());
+        return ROWS + "partner&sort=-" + figure.id() + (isValue ? "Value" : "");
     }
 
     public String rowOf(BusinessSummary.Dealer dealer) {

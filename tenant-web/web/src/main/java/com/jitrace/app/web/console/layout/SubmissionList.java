@@ -3,7 +3,6 @@ package com.jitrace.app.web.console.layout;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.OutboxMessage;
-import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -19,7 +18,6 @@ public class SubmissionList {
     private final Outbox outbox;
     private final CurrentUser user;
     private final ConsolePageContext consolePageContext;
-    private @Nullable List<OutboxMessage> messages;
     private @Nullable List<Row> rows;
 
     @Inject
@@ -39,25 +37,11 @@ public class SubmissionList {
 
     public List<Row> newest() {
         if (rows == null) {
-            rows = messages().stream().map(this::row).toList();
+            rows = outbox.newest(user.required().organisation(), NEWEST).stream()
+                    .map(this::row)
+                    .toList();
         }
         return rows;
-    }
-
-    /** Those of the newest that are movements, and were not refused. */
-    public List<Row> correctable() {
-        return messages().stream()
-                .filter(message -> ItemJourneyStep.CORRECTABLE_ACTS.contains(message.subject()))
-                .filter(message -> message.state() != OutboxMessage.State.REFUSED)
-                .map(this::row)
-                .toList();
-    }
-
-    private List<OutboxMessage> messages() {
-        if (messages == null) {
-            messages = outbox.newest(user.required().organisation(), NEWEST);
-        }
-        return messages;
     }
 
     public Row of(long id) {

@@ -2,6 +2,8 @@ package com.jitrace.app.web.console.list;
 
 import jakarta.faces.context.FacesContext;
 import java.io.IOException;
+import java.text.NumberFormat;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -106,6 +108,17 @@ public class ListColumn extends Column {
         Object plain = value.plain(
                 context.getELContext(), model.getRowData(), model.shell().zone());
         context.getResponseWriter()
-                .writeText(plain instanceof Number number ? model.shell().number(number.longValue()) : plain, null);
+                .writeText(
+                        plain instanceof Number number
+                                ? written(number, model.shell().locale())
+                                : plain,
+                        null);
+    }
+
+    /** Rates and values keep their two decimals. */
+    private static String written(Number number, Locale locale) {
+        NumberFormat format = NumberFormat.getNumberInstance(locale);
+        format.setMaximumFractionDigits(2);
+        return format.format(number);
     }
 }

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class RecallRequestPage {
+    private static final int NAMED_PARTIES_MAX = 10;
+
     static final int CHARACTERS_MAX = 300;
     private static final Pattern ITEM = Pattern.compile("([0-9A-Z]{5}) ([0-9]{1,8})");
     private static final int ITEMS_MAX = (1 << 26) - 1;
@@ -152,12 +155,12 @@ public class RecallRequestPage {
         new TreeMap<>(known.sold())
                 .forEach((region, items) -> lines.add(new FaultImpactWording.Line("– " + place(region), items)));
         lines.add(new FaultImpactWording.Line(consolePageContext.say("recalls.reach.held"), known.heldItems()));
-        byName(known.held().entrySet().stream())
-                .forEach((name, items) -> lines.add(new FaultImpactWording.Line("– " + name, items)));
+        lines.addAll(largest("– ", known.held().entrySet().stream()));
         lines.add(new FaultImpactWording.Line(consolePageContext.say("recalls.reach.on-the-way"), known.onTheWay()));
-        byName(known.shipped().entrySet().stream()
-                        .map(leg -> Map.entry(leg.getKey().to(), leg.getValue())))
-                .forEach((name, items) -> lines.add(new FaultImpactWording.Line("→ " + name, items)));
+        lines.addAll(largest(
+                "→ ",
+                known.shipped().entrySet().stream()
+                        .map(leg -> Map.entry(leg.getKey().to(), leg.getValue()))));
         lines.add(
                 new FaultImpactWording.Line(consolePageContext.say("recalls.reach.not-released"), known.notReleased()));
         lines.add(new FaultImpactWording.Line(consolePageContext.say("recalls.reach.built-in"), known.builtIn()));
@@ -178,10 +181,30 @@ public class RecallRequestPage {
                 : Regions.name(region, consolePageContext.text().language());
     }
 
-    private Map<String, Long> byName(Stream<Map.Entry<String, Long>> byParty) {
-        Map<String, Long> names = new TreeMap<>();
-        byParty.forEach(one -> names.merge(partyPlaceAndTimeWording.party(one.getKey()), one.getValue(), Long::sum));
-        return names;
+    /** A line for each of the parties with the most items, and one for all others. */
+    private List<FaultImpactWording.Line> largest(String sign, Stream<Map.Entry<String, Long>> byParty) {
+        List<Map.Entry<String, Long>> all = byParty
+                .collect(Collectors.toMap(
+                        one -> partyPlaceAndTimeWording.party(one.getKey()),
+                        Map.Entry::getValue,
+                        Long::sum,
+                        TreeMap::new))
+                .entrySet()
+                .stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .toList();
+        FaultImpactWording.Line others = new FaultImpactWording.Line(
+                sign + consolePageContext.say("recalls.reach.other-partners", all.size() - NAMED_PARTIES_MAX),
+                all.stream()
+                        .skip(NAMED_PARTIES_MAX)
+                        .mapToLong(Map.Entry::getValue)
+                        .sum());
+        return Stream.concat(
+                        all.stream()
+                                .limit(NAMED_PARTIES_MAX)
+                                .map(one -> new FaultImpactWording.Line(sign + one.getKey(), one.getValue())),
+                        Stream.of(others))
+                .toList();
     }
 
     public String getProduct() {

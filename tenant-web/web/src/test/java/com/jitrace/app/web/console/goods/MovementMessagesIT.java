@@ -7,13 +7,14 @@ import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.console.layout.SubmissionList;
 import com.jitrace.app.web.testing.Batch;
+import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestConsole;
 import com.jitrace.app.web.testing.TestFacesMessages;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What the page of goods offers and says. */
@@ -33,15 +34,26 @@ class MovementMessagesIT {
         BRAND.approved("recalls", tea.items(3, 3).and("reason", "Mould").and("remedy", "Return it"));
         BRAND.product("Coffee");
 
-        List<SubmissionList.Row> offered =
-                TestConsole.at(BRAND, "goods.xhtml", APPLICATION.the(SubmissionList.class)::correctable);
+        Body partner = Body.of("name", "Kiosk").and("preset", "DISTRIBUTOR").and("places", List.of("CN"));
+        Batch more = BRAND.released(tea.product(), 2);
+        BRAND.admin.record(
+                "shipments",
+                more.all().and("to", BRAND.admin.record("tiers", partner).getString("party")));
+        BRAND.user.record("partner-sales", more.items(0, 0).in("CN-GD"));
+        int mistake = BRAND.user
+                .record("partner-returns", more.items(1, 1))
+                .getJsonArray("submissions")
+                .getInt(0);
+        BRAND.user.record("corrections", Body.of("submission", mistake));
+        IntStream.range(0, 12).forEach(number -> BRAND.product("Later " + number));
 
-        assertThat(offered.getFirst().id()).isEqualTo(sale);
+        List<RecordedGoodsWording.Choice> offered =
+                TestConsole.at(BRAND, "goods.xhtml", APPLICATION.the(RecordedGoodsWording.class)::correctable);
+
         assertThat(offered)
-                .map(SubmissionList.Row::what)
-                .containsOnly(
-                        Texts.in(Language.ENGLISH).say("subject.sell"),
-                        Texts.in(Language.ENGLISH).say("subject.release"));
+                .map(choice -> choice.label().replaceFirst(" · Tea.*", ""))
+                .startsWith("Sold by a dealer · Kiosk", "Shipped · → Kiosk", "Released for sale", "Sold");
+        assertThat(offered.get(3).id()).isEqualTo(sale);
     }
 
     @Test

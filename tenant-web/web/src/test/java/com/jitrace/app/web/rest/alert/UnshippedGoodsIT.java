@@ -14,6 +14,8 @@ import com.jitrace.app.web.testing.TestBrand;
 import jakarta.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Bottles are released in Yibin and turn up in Ürümqi, although nobody has shipped them. */
 class UnshippedGoodsIT {
@@ -50,6 +52,39 @@ class UnshippedGoodsIT {
         assertThat(alerts()).containsExactly("WEAK 1件没有发货记录的商品在新疆维吾尔自治区乌鲁木齐市被扫码。");
         consumers.check(bottles, 1, 5, CheckLocation.located(List.of(URUMQI)));
         assertThat(alerts()).containsExactly("MEDIUM 5件没有发货记录的商品在新疆维吾尔自治区乌鲁木齐市被扫码。");
+    }
+
+    @Test
+    void goodsThatADealerHasReturnedAreInDoubtFarAwayToo() {
+        shipToShantou();
+        brand.admin.record("partner-returns", bottles.items(0, 0));
+
+        assertThat(verdictNear(URUMQI).toString()).contains("place.not-shipped");
+        assertThat(signAtShop("新疆乌鲁木齐市")).isEqualTo("NOT_SHIPPED");
+        assertThat(verdictNear("CN-5115").getString("state")).isEqualTo("MATCH");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"corrections", "returns"})
+    void thePlaceOfASaleThatWasUndoneDoesNotFit(String undoing) {
+        shipToShantou();
+        int sale = brand.admin
+                .record("partner-sales", bottles.items(0, 0).in("新疆乌鲁木齐市"))
+                .getJsonArray("submissions")
+                .getInt(0);
+        brand.admin.record(
+                undoing, (undoing.equals("returns") ? bottles.items(0, 0) : Body.of("submission", sale)).in("新疆乌鲁木齐市"));
+
+        assertThat(verdictNear(URUMQI).getString("state")).isEqualTo("MISMATCH");
+        assertThat(signAtShop("新疆乌鲁木齐市")).isEqualTo("OUTSIDE");
+    }
+
+    private void shipToShantou() {
+        brand.admin.record("releases", bottles.all().in("四川省宜宾市"));
+        Body dealer = Body.of("name", "潮南酒业").and("preset", "DISTRIBUTOR").and("places", List.of("汕头市"));
+        brand.admin.record(
+                "shipments",
+                bottles.all().and("to", brand.admin.record("tiers", dealer).getString("party")));
     }
 
     private JsonObject verdictNear(String city) {

@@ -209,6 +209,9 @@ class PartnerStepsIT {
         assertThat(chased(shop.distributor)).containsExactly(shop.party + " 0-0 Hamburg", shop.party + " 2-2 Hamburg");
         assertThat(chased(BRAND.admin)).containsExactly(SHANTOU + " 4-4 汕头市");
         assertThat(notifications(shop.organisation, Role.DISTRIBUTOR)).containsOnlyOnce("recall.sold");
+        assertThat(shop.organisation.as(Role.DISTRIBUTOR, APPLICATION.the(UserNotificationReader.class)::unseen))
+                .map(news -> news.sentence(Texts.in(Language.ENGLISH)))
+                .anyMatch(news -> news.startsWith("Bottle · A recall concerns goods that you hold"));
         assertThat(BRAND.user
                         .post("partner-transfers", bottles.items(5, 5).and("to", SHENZHEN))
                         .faults())

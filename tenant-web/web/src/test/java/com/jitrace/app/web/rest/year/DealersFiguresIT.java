@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.hiddencode.OpenedItemSettingService;
 import com.jitrace.app.goods.custody.VisibleItemService;
+import com.jitrace.app.insight.stock.GoodsFilter;
+import com.jitrace.app.insight.stock.GoodsListQueries;
+import com.jitrace.app.insight.stock.GoodsRow;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.Batch;
@@ -16,6 +19,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -177,6 +181,22 @@ class DealersFiguresIT {
                         .expect(400));
         BRAND.user.send("DELETE", path).expect(204);
         BRAND.user.get(path).expect(404);
+    }
+
+    @Test
+    void theListOfGoodsFindsALotAndCountsItsOpenedItems() {
+        Batch dated = BRAND.issued(product, 3);
+        record("releases", dated.all().and("lot", "LEDGER-7"));
+        open(0);
+
+        Function<String, List<GoodsRow>> found = text -> BRAND.organisation.as(
+                Role.BRAND_USER,
+                () -> APPLICATION
+                        .the(GoodsListQueries.class)
+                        .page(new GoodsFilter(text, "", "", "", GoodsFilter.Stage.CURRENT), 1)
+                        .rows());
+        assertThat(found.apply("LEDGER-7")).map(row -> row.group().ref()).containsExactly(dated.ref());
+        assertThat(found.apply(bottles.ref())).map(GoodsRow::opened).containsExactly(1);
     }
 
     private void ship(String dealer) {
