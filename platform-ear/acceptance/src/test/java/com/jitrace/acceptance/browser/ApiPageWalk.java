@@ -15,7 +15,7 @@ record ApiPageWalk(FreshBrand site) {
         page.navigate(site.url() + "/openapi/ui#/Movements/getWorkplace");
         Locator call = page.locator("#operations-Movements-getWorkplace");
         Locator status = call.locator(".live-responses-table tbody .response-col_status");
-        assertThat(call).containsText("Roles: BRAND_ADMIN, BRAND_USER, DISTRIBUTOR. Scope: READ.");
+        assertThat(call).containsText("Roles: BRAND_ADMIN, BRAND_USER, DISTRIBUTOR, SALESPERSON. Scope: READ.");
         call.getByText("Try it out").click();
         call.locator("button.execute").click();
         assertThat(status).hasText("401");

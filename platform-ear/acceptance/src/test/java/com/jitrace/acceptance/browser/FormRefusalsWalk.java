@@ -65,10 +65,11 @@ final class FormRefusalsWalk {
         brand.upload("picture-file", new FilePayload("photo.jpg", "image/jpeg", Uploads.html()))
                 .click("add-picture")
                 .isRefused("This is not a JPEG, PNG or WebP picture");
+        int files = brand.page().getByTestId("file-title").count();
         brand.upload("new-file", new FilePayload("care.pdf", "application/pdf", Uploads.document("Care")))
                 .click("add-file")
                 .isRefused("Give each file a title");
-        assertThat(brand.page().getByTestId("file-title")).hasCount(1);
+        assertThat(brand.page().getByTestId("file-title")).hasCount(files + 1);
         brand.upload("new-file", halfAFilm)
                 .fill("new-file-title", "A film")
                 .click("add-file")

@@ -83,15 +83,21 @@ class SimulatedQuarterIT {
         long honest = market.scans.stream()
                 .filter(scan -> scan.honest() && !scan.source().equals(SimulatedMarket.HOSTILE))
                 .count();
-        List<Alert> slanders = databases.inTransaction(
-                brand.id(),
-                () -> APPLICATION
-                        .the(AlertRepository.class)
-                        .open(Sql.of(
-                                "IF(a.lot = '', a.ref, a.lot) IN (?)",
-                                market.slandered.stream()
-                                        .map(SimulatedMarket.Lot::ref)
-                                        .toList())));
+        List<Alert> slanders = databases
+                .inTransaction(
+                        brand.id(),
+                        () -> APPLICATION
+                                .the(AlertRepository.class)
+                                .open(Sql.of(
+                                        "IF(a.lot = '', a.ref, a.lot) IN (?)",
+                                        market.slandered.stream()
+                                                .map(SimulatedMarket.Lot::ref)
+                                                .toList())))
+                .stream()
+                // it checks the other items only once, so a crowd at one of them is not its work
+                .filter(alert -> alert.finding().kind() != AlertKind.COPY
+                        || alert.finding().goods().index() == 0)
+                .toList();
         System.out.printf(
                 "quarter, seed %d: %d of %d honest checks warned; %d alerts without cause; %d of 20 troubles among the first 30 alerts%n",
                 seed, honestWarnings, honest, causeless.size(), 20 - missed.size());

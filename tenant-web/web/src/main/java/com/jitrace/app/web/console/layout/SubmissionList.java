@@ -44,6 +44,11 @@ public class SubmissionList {
         return rows;
     }
 
+    /** Whether one of the newest was refused, so that its advice must be in sight. */
+    public boolean hasRefusal() {
+        return newest().stream().anyMatch(row -> row.state().equals("refused"));
+    }
+
     public Row of(long id) {
         return newest().stream()
                 .filter(row -> row.id() == id)
