@@ -1,5 +1,4 @@
-// The form for the measured values of a sample.
-const NUMBER = /^-?\d{1,15}(\.\d{1,15})?$/;
+// The form for the measured values of a sample. The server reads them, and asks again for one that it cannot read.
 const VALUE_CHARACTERS_MAX = 200;
 
 /** `input` is the field for scans. `onMeasured` gets the scanned code and its values. */
@@ -7,11 +6,10 @@ export function createMeasureForm({ words, wording, answer, input, onMeasured })
   const form = document.getElementById('measure');
   const explain = (...message) => answer.show({ code: form.dataset.code }, { decision: 'MEASURE', say: wording.format(...message) });
 
-  function labelledField({ name, unit, target, required, number }, index) {
+  function labelledField({ name, unit, target, required }, index) {
     const field = document.createElement('input');
     Object.assign(field, { type: 'text', id: `value-${index}`, required, autocomplete: 'off', maxLength: VALUE_CHARACTERS_MAX });
     Object.assign(field.dataset, { name, unit, target });
-    field.toggleAttribute('data-number', number);
     const label = document.createElement('label');
     label.textContent = `${name} ${wording.asDrawn(unit)} (${words.target} ${target})`;
     label.htmlFor = field.id;
@@ -23,10 +21,16 @@ export function createMeasureForm({ words, wording, answer, input, onMeasured })
   function open(scan, characteristics) {
     document.getElementById('values').replaceChildren(...characteristics.map(labelledField));
     form.dataset.code = scan.code;
+    const fields = [...form.querySelectorAll('input')];
+    for (const field of fields) field.value = scan.measured?.find(one => one.name === field.dataset.name)?.value ?? '';
     form.hidden = false;
     document.getElementById('measure-code').textContent = wording.printedCode(scan.code);
+    const unread = characteristics.findIndex(one => one.unreadable);
+    if (unread >= 0) explain('live.unreadable', fields[unread].value, characteristics[unread].name, characteristics[unread].unreadable);
     // A scanner may be in the middle of the next code.
-    if (!input.value) form.querySelector('input').focus();
+    if (input.value) return;
+    fields[Math.max(0, unread)].focus();
+    fields[Math.max(0, unread)].select();
   }
 
   function close() {
@@ -43,15 +47,7 @@ export function createMeasureForm({ words, wording, answer, input, onMeasured })
   function submit(event) {
     event.preventDefault();
     const filled = [...form.querySelectorAll('input')].filter(field => field.value.trim());
-    // A typing error would stay with the part, and count against its supplier.
-    const mistyped = filled.find(field => 'number' in field.dataset && !NUMBER.test(valueOf(field)));
-    if (mistyped) {
-      explain('live.no-number', mistyped.value.trim(), mistyped.dataset.name);
-      mistyped.focus();
-      mistyped.select();
-      return;
-    }
-    const measured = filled.map(field => ({ name: field.dataset.name, value: valueOf(field), unit: field.dataset.unit }));
+    const measured = filled.map(field => ({ name: field.dataset.name, value: field.value.trim(), unit: field.dataset.unit }));
     close();
     onMeasured(form.dataset.code, measured);
   }
@@ -59,14 +55,4 @@ export function createMeasureForm({ words, wording, answer, input, onMeasured })
   form.addEventListener('submit', submit);
   document.getElementById('measure-not').addEventListener('click', close);
   return { open, remind, isOpen: () => !form.hidden };
-}
-
-/** Numbers come with a comma, a plus, or in the wide forms of a Chinese keyboard. */
-function valueOf(field) {
-  if (!('number' in field.dataset)) return field.value.trim().replace(/^(-?\d+),(\d+)$/, '$1.$2');
-  return field.value
-    .normalize('NFKC')
-    .trim()
-    .replace(/^\+(?=\d)/, '')
-    .replace(/[,。]/, '.');
 }

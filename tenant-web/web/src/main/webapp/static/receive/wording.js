@@ -10,7 +10,9 @@ const asDrawn = text =>
   text
     .replace(/(^| )\{Shore([A-D])}$/, '$1Shore $2')
     .replace(/(^| )Cel$/, '$1°C')
-    .replace(/(^| )um$/, '$1µm');
+    .replace(/(^| )\[degF]$/, '$1°F')
+    .replace(/(^| )([umkMG]?)Ohm$/, '$1$2Ω')
+    .replace(/(^| )u(m|Ω)$/, '$1µ$2');
 
 export function createWording(words, codeOf) {
   const format = (key, ...values) => words[key].replace(/\{(\d)}/g, (_, index) => values[index]);

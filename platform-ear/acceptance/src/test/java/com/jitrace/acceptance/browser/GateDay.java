@@ -36,7 +36,7 @@ record GateDay(Desk clerk, List<String> seals, List<String> cases) {
         GateDesk.answered(page, "QUARANTINE", "the gate measured 25.00 mm");
         scan(seals.get(22), "MEASURE", "");
         page.keyboard().type("2,5o\n");
-        GateDesk.answered(page, "MEASURE", "“2,5o” is not a number");
+        GateDesk.answered(page, "MEASURE", "“2,5o”: The unit “o” is not known");
         page.keyboard().type("２，５１\n");
         GateDesk.answered(page, "ACCEPT", seals.get(22));
         page.getByTestId("no-code").focus();

@@ -1,7 +1,7 @@
 package com.jitrace.app.extension;
 
+import com.jitrace.app.measurement.MeasuredValueReader;
 import com.jitrace.app.text.DayParser;
-import com.jitrace.app.text.NumberParser;
 import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.app.text.TestResultParser;
 import com.jitrace.app.text.YesNoParser;
@@ -33,7 +33,7 @@ final class AttributeValueNormaliser {
 
     private static Stream<String> meanings(PackDescription pack, ProductAttribute attribute, String typed) {
         if (attribute.type() instanceof ValueType.WholeNumber || attribute.type() instanceof ValueType.Decimal) {
-            return NumberParser.converted(
+            return MeasuredValueReader.exactNumber(
                             typed, attribute.unit().map(Unit::symbol).orElse(""))
                     .stream()
                     .map(number -> number.stripTrailingZeros().toPlainString());

@@ -31,7 +31,7 @@ public enum CellValueKind {
     public boolean admits(String cell) {
         return switch (this) {
             case CODE, NEW_IDENTIFIER, IDENTIFIER -> !IdentifierCellCleaner.isOtherValue(cell);
-            case AMOUNT -> !NumberParser.converted(cell, "").isEmpty();
+            case AMOUNT -> !NumberParser.pieces(cell).isEmpty();
             case DAY -> cell.chars().anyMatch(Character::isDigit);
             case PLACE ->
                 cell.length() >= PLACE_CHARACTERS_MIN

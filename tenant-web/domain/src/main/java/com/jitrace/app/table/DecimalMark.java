@@ -6,7 +6,11 @@ import java.util.regex.Pattern;
 /** How a file separates decimals, judged by its numbers that have only one meaning. */
 public enum DecimalMark {
     COMMA,
-    POINT_OR_UNKNOWN;
+    POINT,
+    /** The file has no such number, or some of each kind. */
+    UNKNOWN,
+    /** For a form or a request, where a point stands before decimals. */
+    NO_FILE;
 
     private static final Pattern WITH_COMMA = withDecimals("\\.", ",");
     private static final Pattern WITH_POINT = withDecimals(",", "\\.");
@@ -19,7 +23,11 @@ public enum DecimalMark {
     }
 
     public static DecimalMark of(ImportTable table) {
-        return has(table, WITH_COMMA) && !has(table, WITH_POINT) ? COMMA : POINT_OR_UNKNOWN;
+        boolean comma = has(table, WITH_COMMA);
+        if (comma == has(table, WITH_POINT)) {
+            return UNKNOWN;
+        }
+        return comma ? COMMA : POINT;
     }
 
     private static boolean has(ImportTable table, Pattern number) {

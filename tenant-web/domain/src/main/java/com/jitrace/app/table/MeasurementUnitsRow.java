@@ -52,6 +52,6 @@ public final class MeasurementUnitsRow {
     private static boolean isMeasured(ImportTable table, int column) {
         return !ColumnHeaderDictionary.isKnown(table.header().get(column))
                 && table.cells(column)
-                        .anyMatch(cell -> !NumberParser.meanings(cell, "").isEmpty());
+                        .anyMatch(cell -> !NumberParser.meanings(cell).isEmpty());
     }
 }

@@ -117,7 +117,7 @@ public final class VoidedCellMatcher implements Predicate<String> {
             rows.merge(above, 1, Integer::sum);
         }
         rows.entrySet()
-                .removeIf(one -> NumberParser.converted(one.getKey(), "").stream()
+                .removeIf(one -> NumberParser.pieces(one.getKey()).stream()
                         .limit(1) // 1.000 is one
                         .map(BigDecimal::intValue)
                         .noneMatch(quantity -> quantity > 1 && one.getValue() % quantity != 0));

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Reads decimal numbers with a point or a comma, grouped digits, a sign and an exponent. */
 public final class NumberParser {
@@ -20,23 +19,19 @@ public final class NumberParser {
     private static final Pattern NEGATIVE =
             Pattern.compile("[^0-9]*-[^0-9]*[0-9.,' ]*[1-9][^-]*|[^0-9]*\\([^0-9]*[0-9.,' ]*[1-9].*|.*[1-9].*-");
 
-    private static final Pattern WITH_UNIT = Pattern.compile("(.*[0-9]万?) ?(\\p{L}+2?)");
+    private static final Pattern PIECES = Pattern.compile("(?iu) ?(pcs|pc|pieces?|ea|stk|stück|[个件只支枚张瓶套台颗片])$");
     private static final String TEN_THOUSAND = "万";
 
     private NumberParser() {}
 
-    /**
-     * What the text can mean: nothing, one number, or two for "1,234" and "1.234", the smaller one first.
-     *
-     * @param unit may follow the number, also by its first word ("%" for "% vol"); or ""
-     */
-    public static List<BigDecimal> meanings(String typed, String unit) {
+    /** What the text can mean: nothing, one number, or two for "1,234" and "1.234", the smaller one first. */
+    public static List<BigDecimal> meanings(String typed) {
         if (typed.length() > CHARACTERS_MAX) {
             return List.of();
         }
-        String text = withoutUnit(SpellingNormaliser.plain(typed), SpellingNormaliser.plain(unit));
+        String text = SpellingNormaliser.plain(typed);
         if (text.endsWith(TEN_THOUSAND)) {
-            return meanings(text.substring(0, text.length() - 1), "").stream()
+            return meanings(text.substring(0, text.length() - 1).strip()).stream()
                     .limit(1)
                     .map(number -> number.scaleByPowerOfTen(4))
                     .toList();
@@ -53,19 +48,15 @@ public final class NumberParser {
         return meanings;
     }
 
-    /** The same, but it may be written in another {@link ConvertibleUnit} of the same kind: "15000 mAh" is 15 in Ah. */
-    public static List<BigDecimal> converted(String typed, String unit) {
-        List<BigDecimal> plain = meanings(typed, unit);
-        if (!plain.isEmpty() || typed.length() > CHARACTERS_MAX) {
-            return plain;
-        }
-        Matcher amount = WITH_UNIT.matcher(SpellingNormaliser.plain(typed));
-        return amount.matches()
-                ? ConvertibleUnit.factor(amount.group(2), unit).stream()
-                        .flatMap(
-                                factor -> meanings(amount.group(1), "").stream().map(factor::multiply))
-                        .toList()
-                : List.of();
+    /** The same, but a word for pieces may follow: "12 pcs". */
+    public static List<BigDecimal> pieces(String typed) {
+        return typed.length() > CHARACTERS_MAX
+                ? List.of()
+                : meanings(PIECES.matcher(SpellingNormaliser.plain(typed)).replaceFirst(""));
+    }
+
+    public static boolean isWordForPieces(String word) {
+        return PIECES.matcher(word).matches();
     }
 
     /** Also with a currency or unit. */
@@ -77,20 +68,10 @@ public final class NumberParser {
 
     /** A number of things, below a thousand million. It has no decimals, so "1,000" and "1.000" are a thousand. */
     public static Optional<Integer> count(String typed) {
-        return converted(typed, "").reversed().stream()
+        return pieces(typed).reversed().stream()
                 .map(number -> number.stripTrailingZeros().toPlainString())
                 .filter(digits -> digits.matches("[0-9]{1,9}"))
                 .findFirst()
                 .map(Integer::valueOf);
-    }
-
-    private static String withoutUnit(String text, String unit) {
-        // "1" is the unit of plain numbers
-        return Stream.concat(
-                        Stream.of(unit, unit.replace(" ", ""), unit.split(" ", 2)[0]), ConvertibleUnit.namesOf(unit))
-                .filter(form -> !form.isEmpty() && !Character.isDigit(form.charAt(0)) && text.endsWith(form))
-                .findFirst()
-                .map(form -> text.substring(0, text.length() - form.length()).strip())
-                .orElse(text);
     }
 }

@@ -12,8 +12,7 @@ class WrittenValuesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "12,5 % vol|[12.5]",
-                "12.5%|[12.5]",
+                "12,5|[12.5]",
                 "−,5|[-0.5]",
                 "1.234,5|[1234.5]",
                 "1 234|[1234]",
@@ -24,7 +23,7 @@ class WrittenValuesTest {
                 "1E999999999|[]"
             })
     void aNumberHasAllItsMeanings(String typed, String meanings) {
-        assertThat(NumberParser.meanings(typed, "% vol")).hasToString(meanings);
+        assertThat(NumberParser.meanings(typed)).hasToString(meanings);
     }
 
     @ParameterizedTest

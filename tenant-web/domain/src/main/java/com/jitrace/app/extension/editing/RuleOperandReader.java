@@ -2,9 +2,9 @@ package com.jitrace.app.extension.editing;
 
 import com.ibm.icu.util.ULocale;
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.measurement.MeasuredValueReader;
 import com.jitrace.app.text.DayParser;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.NumberParser;
 import com.jitrace.app.text.YesNoParser;
 import com.jitrace.spi.Unit;
 import com.jitrace.spi.packfile.Fact;
@@ -127,10 +127,9 @@ public record RuleOperandReader(PackRuleWording wording) {
     private static String number(String typed, String unit) {
         return typed.matches("-?[0-9]{1,18}(\\.[0-9]{1,9})?")
                 ? typed
-                : only(
-                        NumberParser.converted(typed, unit).stream()
-                                .map(number -> number.stripTrailingZeros().toPlainString()),
-                        typed);
+                : MeasuredValueReader.exactNumber(typed, unit)
+                        .map(number -> number.stripTrailingZeros().toPlainString())
+                        .orElse(typed);
     }
 
     private static String only(Stream<String> meanings, String typed) {

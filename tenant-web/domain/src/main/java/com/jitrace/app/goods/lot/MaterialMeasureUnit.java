@@ -1,15 +1,13 @@
 package com.jitrace.app.goods.lot;
 
-import com.jitrace.app.text.NumberParser;
+import com.jitrace.app.measurement.MeasuredValueReader;
 import com.jitrace.app.text.SpellingNormaliser;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** How the goods of a lot without codes are measured. The chain has only whole numbers, so a <i>count</i> is in pieces, or in thousandths of any other unit. */
 public enum MaterialMeasureUnit {
@@ -28,6 +26,8 @@ public enum MaterialMeasureUnit {
     /** Scales write kilograms, litres and metres with three decimals. Nobody writes the small units so, except with digits that count. */
     private static final Set<MaterialMeasureUnit> SMALL = Set.of(PIECE, GRAM, MILLILITRE, MILLIMETRE);
 
+    private static final Pattern ROUND_THOUSANDS = Pattern.compile("[1-9][0-9]{0,2}\\.[0-9]{2}0([^0-9].*|)");
+
     private final String symbol;
 
     MaterialMeasureUnit(String symbol) {
@@ -36,24 +36,26 @@ public enum MaterialMeasureUnit {
 
     /** The count of an amount like "35.5" or "0,25 kg"; empty if it is unreadable, too fine, in a unit of another kind, or has two meanings. */
     public Optional<Long> read(String typed) {
-        String text = SpellingNormaliser.plain(typed).toLowerCase(Locale.ROOT);
-        List<BigDecimal> meanings = NumberParser.converted(text, symbol).stream()
+        return number(typed)
                 .map(BigDecimal::stripTrailingZeros)
-                .toList();
-        return meanings.stream()
-                .findFirst()
-                .filter(units -> meanings.size() == 1 || hasDecimalPoint(text))
+                .filter(units -> !mayHaveThousands(typed))
                 .filter(units -> units.signum() >= 0 && units.scale() <= decimals() && units.compareTo(UNITS_MAX) < 0)
                 .map(units -> units.scaleByPowerOfTen(decimals()).longValueExact());
     }
 
-    /** For an amount like "1,500" or "25.000 g", whose sign may also group thousands. */
-    private boolean hasDecimalPoint(String text) {
-        MaterialMeasureUnit written = Stream.of(values())
-                .filter(unit -> !NumberParser.meanings(text, unit.symbol).isEmpty())
-                .min(Comparator.comparing(unit -> unit != this))
-                .orElse(KILOGRAM);
-        return text.contains(".") && !(SMALL.contains(written) && text.matches(".*\\.[0-9]{2}0.*"));
+    private Optional<BigDecimal> number(String typed) {
+        return MeasuredValueReader.exactNumber(typed, symbol);
+    }
+
+    /** For an amount like "25.000 g" in one of the small units. */
+    private boolean mayHaveThousands(String typed) {
+        Matcher amount = ROUND_THOUSANDS.matcher(SpellingNormaliser.plain(typed));
+        return amount.matches()
+                && (amount.group(1).isBlank()
+                        ? SMALL.contains(this)
+                        : SMALL.stream()
+                                .anyMatch(unit ->
+                                        unit.number("1" + amount.group(1)).equals(Optional.of(BigDecimal.ONE))));
     }
 
     /** The same, but "5 %" is a share of this count, and nothing is 0. */
@@ -61,8 +63,7 @@ public enum MaterialMeasureUnit {
         if (!SpellingNormaliser.plain(typed).endsWith("%")) {
             return typed.isBlank() ? Optional.of(0L) : read(typed);
         }
-        return NumberParser.meanings(typed, "%").stream()
-                .findFirst()
+        return MeasuredValueReader.exactNumber(typed, "%")
                 .filter(share -> share.signum() >= 0)
                 .map(share -> share.movePointLeft(2)
                         .min(BigDecimal.ONE)

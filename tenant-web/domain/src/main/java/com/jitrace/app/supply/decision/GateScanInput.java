@@ -28,6 +28,11 @@ public record GateScanInput(
         return new GateScanInput(Optional.empty(), seen, Optional.empty(), Optional.empty(), Offline.PUT_ASIDE);
     }
 
+    /** The same scan with its values as they were read, or without any. */
+    public GateScanInput withMeasured(Optional<MeasuredValues> read) {
+        return new GateScanInput(clientId, seen, at, read, offline);
+    }
+
     /** A scan with only the scanned text. */
     public static GateScanInput of(String seen) {
         return new GateScanInput(Optional.empty(), seen, Optional.empty(), Optional.empty(), Offline.NOTHING);

@@ -24,6 +24,8 @@ import com.jitrace.app.supply.gate.GatePartNumberRepository;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.part.PartMakerQueries;
 import com.jitrace.app.supply.part.PartRepository;
+import com.jitrace.app.supply.part.SpecificationVersion;
+import com.jitrace.app.supply.specification.CharacteristicValuesReading;
 import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.text.BilingualText;
@@ -73,8 +75,17 @@ public class GateScanService {
         }
     }
 
-    /** No decision yet: this part belongs to the sample and must be measured first. */
-    public record MeasurementsAsked(String clientId, GatePartItem item, Specification specification, String product)
+    /**
+     * No decision yet: this part belongs to the sample and must be measured first.
+     *
+     * @param unreadable the values of the scan that must be typed again
+     */
+    public record MeasurementsAsked(
+            String clientId,
+            GatePartItem item,
+            Specification specification,
+            String product,
+            List<CharacteristicValuesReading.Unreadable> unreadable)
             implements Answer {}
 
     /** The organisation has no such gate, or it is closed. */
@@ -174,7 +185,7 @@ public class GateScanService {
         return switch (answer) {
             case Decided decided -> decided.naming(names);
             case MeasurementsAsked asked ->
-                new MeasurementsAsked(asked.clientId(), asked.item(), asked.specification(), names);
+                new MeasurementsAsked(asked.clientId(), asked.item(), asked.specification(), names, asked.unreadable());
             case NoGate none -> none;
         };
     }
@@ -303,7 +314,27 @@ public class GateScanService {
         if (earlier.isPresent()) {
             return new Decided(earlier.get(), List.of(), 0, true, "", List.of());
         }
-        return judge(gate, asked, seen, ofRules);
+        Optional<GatePartItem> item =
+                seen.part().stream().map(GatePartFacts::item).findFirst();
+        Optional<SpecificationVersion> demanded = asked.scan()
+                .measured()
+                .flatMap(any -> item)
+                .flatMap(part -> partRepository.specification(part.product()));
+        if (demanded.isEmpty()
+                || demanded.get().specification().characteristics().isEmpty()) {
+            return judge(gate, asked, seen, ofRules);
+        }
+        Specification specification = demanded.get().specification();
+        CharacteristicValuesReading reading = CharacteristicValuesReading.of(
+                specification, asked.scan().measured().orElseThrow());
+        // a typing error would stay with the part, and count against its supplier
+        if (!reading.unreadable().isEmpty() && asked.scan().offline() != GateScanInput.Offline.LET_IN) {
+            return new MeasurementsAsked(asked.clientId(), item.orElseThrow(), specification, "", reading.unreadable());
+        }
+        GateScanInput read = asked.scan()
+                .withMeasured(Optional.of(reading.values())
+                        .filter(any -> reading.unreadable().isEmpty()));
+        return judge(gate, new Asked(asked.who(), asked.self(), read, asked.clientId(), asked.code()), seen, ofRules);
     }
 
     private static GatePartItem item(IssuedItem found) {
@@ -346,7 +377,7 @@ public class GateScanService {
         if (part.unit().isEmpty()) {
             gatePartStateRepository.awaitMeasurement(gate, part, unitOfWork.now());
         }
-        return new MeasurementsAsked(asked.clientId(), part.item(), question.get(), "");
+        return new MeasurementsAsked(asked.clientId(), part.item(), question.get(), "", List.of());
     }
 
     private Decided storeOrWait(

@@ -1,11 +1,11 @@
 package com.jitrace.app.supply.registration;
 
+import com.jitrace.app.measurement.MeasuredHeader;
+import com.jitrace.app.measurement.MeasuredText;
 import com.jitrace.app.supply.part.PartMeasurementRecord;
-import com.jitrace.app.supply.specification.Decimal;
+import com.jitrace.app.supply.specification.CharacteristicValuesReading;
 import com.jitrace.app.supply.specification.MeasuredValues;
-import com.jitrace.app.supply.specification.NominalValue;
 import com.jitrace.app.supply.specification.Specification;
-import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import com.jitrace.app.supply.specification.SpecificationDocument;
 import com.jitrace.app.table.DecimalMark;
 import com.jitrace.app.table.FieldFault;
@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -26,9 +25,7 @@ final class PartRecordCheck {
      *
      * @param values texts with their units, by name of the characteristic; blank ones count as missing
      */
-    record Typed(String serial, String certificate, Map<String, Cell> values) {}
-
-    record Cell(String text, String unit) {}
+    record Typed(String serial, String certificate, Map<String, MeasuredText> values) {}
 
     /**
      * The result.
@@ -51,7 +48,7 @@ final class PartRecordCheck {
     }
 
     PartRecordCheck(Specification specification, String product, int row) {
-        this(specification, product, row, DecimalMark.POINT_OR_UNKNOWN);
+        this(specification, product, row, DecimalMark.NO_FILE);
     }
 
     PartRecordCheck(Specification specification, String product, int row, DecimalMark decimalMark) {
@@ -64,25 +61,19 @@ final class PartRecordCheck {
 
     /** A value named "lot" is the number of the lot, unless the specification has a characteristic of that name. */
     Result check(String subject, Typed typed) {
-        Map<String, Cell> values = new LinkedHashMap<>(typed.values());
+        Map<String, MeasuredText> values = new LinkedHashMap<>(typed.values());
         String lot = values.keySet().stream()
-                .filter(name ->
-                        name.equalsIgnoreCase("lot") && characteristic(name).isEmpty())
+                .filter(name -> name.equalsIgnoreCase("lot")
+                        && specification.characteristic(name).isEmpty())
                 .findFirst()
                 .map(values::remove)
-                .map(Cell::text)
+                .map(MeasuredText::text)
                 .orElse("");
         return check(subject, new Typed(typed.serial(), typed.certificate(), values), lot.strip());
     }
 
     Result check(String subject, Typed typed, String lot) {
-        Map<String, Cell> values = MeasuredValueNormaliser.asSpecified(specification, typed.values());
-        if (decimalMark == DecimalMark.COMMA) {
-            values.replaceAll((name, cell) -> characteristic(name)
-                    .map(one -> MeasuredValueNormaliser.withoutThousandsPoint(one, cell))
-                    .orElse(cell));
-        }
-        MeasuredValues measured = measured(values);
+        MeasuredValues measured = measured(typed.values());
         if (lot.length() > PartMeasurementRecord.SERIAL_CHARACTERS_MAX) {
             fault("lot", lot, PartRecordFaultCode.SERIAL_LONG);
         }
@@ -118,40 +109,27 @@ final class PartRecordCheck {
         return OTHER_BLANKS.matcher(number).replaceAll(" ");
     }
 
-    private MeasuredValues measured(Map<String, Cell> typed) {
-        Map<String, MeasuredValues.Value> values = new TreeMap<>();
+    private MeasuredValues measured(Map<String, MeasuredText> typed) {
+        Map<String, MeasuredText> named = new LinkedHashMap<>();
         typed.forEach((name, cell) -> {
-            if (cell.text().isBlank()) {
-                return;
-            }
-            Optional<SpecificationCharacteristic> known = characteristic(name);
-            boolean readable = cell.text().length() <= MeasuredValues.Value.CHARACTERS_MAX
-                    && (cell.unit().isEmpty() || SpecificationCharacteristic.isUnit(cell.unit()));
-            if (known.isEmpty()) {
+            MeasuredHeader header = MeasuredHeader.of(name);
+            boolean hasUnit = specification.characteristic(name).isEmpty()
+                    && cell.units().isEmpty()
+                    && specification.characteristic(header.name()).isPresent()
+                    && !typed.containsKey(header.name());
+            named.put(hasUnit ? header.name() : name, hasUnit ? MeasuredText.of(cell.text(), header.unit()) : cell);
+        });
+        CharacteristicValuesReading reading = CharacteristicValuesReading.of(specification, named, decimalMark);
+        named.forEach((name, cell) -> {
+            if (reading.unknown().contains(name) && !PartRecordFile.OF_CODE_LISTS.contains(name)) {
                 fault(name, cell.text(), PartRecordFaultCode.UNKNOWN_CHARACTERISTIC);
-            } else if (!readable) {
-                fault(name, cell.text(), PartRecordFaultCode.VALUE_FORM);
-            } else if (MeasuredValueNormaliser.isAmbiguous(specification, name, cell)) {
-                fault(name, cell.text(), PartRecordFaultCode.NUMBER_AMBIGUOUS);
-            } else {
-                String text = cell.text().strip();
-                values.put(
-                        name,
-                        new MeasuredValues.Value(
-                                known.get().target() instanceof NominalValue.Number ? Decimal.withPoint(text) : text,
-                                cell.unit()));
             }
         });
-        return new MeasuredValues(values);
+        reading.unreadable().forEach(one -> faults.add(PartRecordFaultCode.fault(row, one)));
+        return reading.values();
     }
 
     private void fault(String subject, String value, PartRecordFaultCode kind) {
         faults.add(kind.fault(row, subject, value, ""));
-    }
-
-    private Optional<SpecificationCharacteristic> characteristic(String name) {
-        return specification.characteristics().stream()
-                .filter(one -> one.name().equals(name))
-                .findFirst();
     }
 }

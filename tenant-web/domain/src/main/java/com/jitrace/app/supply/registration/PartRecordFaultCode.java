@@ -1,12 +1,14 @@
 package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.code.ScannedLabelText;
+import com.jitrace.app.measurement.UnreadableCause;
+import com.jitrace.app.supply.specification.CharacteristicValuesReading;
 import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.LocalisableMessage;
 import java.util.stream.Stream;
 
-/** The codes of faults in a part's record. The last four are deviations of the part, which can be recorded on request. */
+/** The codes of faults in a part's record. The last three are deviations of the part, which can be recorded on request. */
 public enum PartRecordFaultCode {
     PIECES,
     CODE_MISSING,
@@ -21,8 +23,8 @@ public enum PartRecordFaultCode {
     SERIAL_LONG,
     CERTIFICATE_FORM,
     REGION,
-    MISSING,
     WRONG_UNIT,
+    MISSING,
     OUT_OF_TOLERANCE,
     DIFFERS;
 
@@ -32,7 +34,15 @@ public enum PartRecordFaultCode {
     }
 
     public static boolean isDeviation(FieldFault fault) {
-        return Stream.of(MISSING, WRONG_UNIT, OUT_OF_TOLERANCE, DIFFERS).anyMatch(code -> code.isCodeOf(fault));
+        return Stream.of(MISSING, OUT_OF_TOLERANCE, DIFFERS).anyMatch(code -> code.isCodeOf(fault));
+    }
+
+    /** For a value that cannot be read. */
+    static FieldFault fault(int line, CharacteristicValuesReading.Unreadable value) {
+        PartRecordFaultCode code = value.cause() == UnreadableCause.NUMBER_AMBIGUOUS
+                ? NUMBER_AMBIGUOUS
+                : value.cause().isAboutUnit() ? WRONG_UNIT : VALUE_FORM;
+        return new FieldFault(line, value.name(), value.why(), code.name(), value.text(), "");
     }
 
     /**

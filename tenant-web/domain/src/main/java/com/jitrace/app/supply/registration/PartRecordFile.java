@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.code.ScannedLabelText;
+import com.jitrace.app.measurement.MeasuredText;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import com.jitrace.app.table.ColumnHeaderDictionary;
@@ -110,7 +111,7 @@ record PartRecordFile(ImportTable table) {
                     .orElse(new int[0]);
             if (columns.length == 1
                     && header().stream().noneMatch(field::equalsIgnoreCase)
-                    && !MeasuredValueNormaliser.isCharacteristic(specification, field)) {
+                    && specification.characteristic(field).isEmpty()) {
                 renamed.put(columns[0], field);
             }
         });
@@ -120,8 +121,9 @@ record PartRecordFile(ImportTable table) {
     private int[] columns(ColumnHeaderDictionary usual, Specification specification) {
         return IntStream.range(0, header().size())
                 .filter(column -> usual.test(header().get(column)))
-                .filter(column ->
-                        !MeasuredValueNormaliser.isCharacteristic(specification, withoutUnit(header().get(column))))
+                .filter(column -> specification
+                        .characteristic(withoutUnit(header().get(column)))
+                        .isEmpty())
                 .toArray();
     }
 
@@ -173,7 +175,7 @@ record PartRecordFile(ImportTable table) {
     /** While a characteristic has no column, any unknown header may be its mistyped name. */
     private Predicate<String> mayMatter(Specification specification) {
         Predicate<String> specified =
-                name -> MeasuredValueNormaliser.isCharacteristic(specification, withoutUnit(name));
+                name -> specification.characteristic(withoutUnit(name)).isPresent();
         return header().stream().filter(specified).count()
                         < specification.characteristics().size()
                 ? name -> true
@@ -214,7 +216,7 @@ record PartRecordFile(ImportTable table) {
     }
 
     PartRecordCheck.Typed typed(List<String> row) {
-        Map<String, PartRecordCheck.Cell> values = new LinkedHashMap<>();
+        Map<String, MeasuredText> values = new LinkedHashMap<>();
         for (int i = 0; i < header().size(); i++) {
             String name = header().get(i);
             if (!name.isEmpty() && !FIELDS.contains(name)) {
@@ -222,7 +224,7 @@ record PartRecordFile(ImportTable table) {
                 boolean has = unit.matches();
                 values.put(
                         has ? unit.group(1) : name,
-                        new PartRecordCheck.Cell(ImportTable.cell(row, i), has ? unit.group(2) : ""));
+                        MeasuredText.of(ImportTable.cell(row, i), has ? unit.group(2) : ""));
             }
         }
         return new PartRecordCheck.Typed(cell(row, "serial"), cell(row, "certificate"), values);

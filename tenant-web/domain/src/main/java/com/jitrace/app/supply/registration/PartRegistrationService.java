@@ -6,6 +6,7 @@ import com.jitrace.app.goods.outcome.UnauthorisedRegion;
 import com.jitrace.app.goods.recording.PartCommissioner;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.measurement.MeasuredText;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -145,10 +146,8 @@ public class PartRegistrationService {
     }
 
     private static PartRecordCheck.Typed typed(Made made) {
-        Map<String, PartRecordCheck.Cell> cells = new LinkedHashMap<>();
-        made.measured()
-                .values()
-                .forEach((name, value) -> cells.put(name, new PartRecordCheck.Cell(value.text(), value.unit())));
+        Map<String, MeasuredText> cells = new LinkedHashMap<>();
+        made.measured().values().forEach((name, value) -> cells.put(name, MeasuredText.of(value.text(), value.unit())));
         return new PartRecordCheck.Typed(
                 made.serial().strip(), made.certificate().strip(), cells);
     }

@@ -1,6 +1,8 @@
 package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.lot.LotDateColumns;
+import com.jitrace.app.measurement.MeasuredHeader;
+import com.jitrace.app.measurement.MeasuredText;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import com.jitrace.app.table.CellValueKind;
@@ -10,15 +12,11 @@ import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.app.text.Texts;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The columns of a supplier's own sheet. Any others are left out. */
@@ -29,13 +27,6 @@ public final class SupplierSheetColumns {
     static final String CERTIFICATE = "certificate";
     static final String QUANTITY = "quantity";
 
-    /** Brackets also hold remarks, such as "(actual)", so only the usual length of a unit counts as one. */
-    private static final Pattern WITH_UNIT =
-            Pattern.compile("(.*?\\S)\\s*(?:\\[([^\\[\\]]+)]|[(（]([^(（]{1,8})[)）]|/(\\S{1,8}))");
-
-    private static final Pattern REMARK =
-            Pattern.compile("(?i)ist|act(ual)?\\.?|measured|gemessen|\\p{IsHan}*实\\p{IsHan}*");
-
     private SupplierSheetColumns() {}
 
     static List<ImportField> fields(SupplierSheetTarget target) {
@@ -45,7 +36,8 @@ public final class SupplierSheetColumns {
                     id(one),
                     BilingualText.by(language -> title(one)),
                     List.of(ImportField.spelled(one.name())
-                            .or(header -> ImportField.spelled(one.name()).test(withoutUnit(header)))));
+                            .or(header -> ImportField.spelled(one.name())
+                                    .test(MeasuredHeader.of(header).name()))));
             fields.put(field.id(), one.required() ? field.required() : field);
         }
         Stream.of(
@@ -73,19 +65,10 @@ public final class SupplierSheetColumns {
     }
 
     /** A column without a unit in its header has that of the specification. */
-    static PartRecordCheck.Cell cell(FieldRow row, SpecificationCharacteristic characteristic) {
-        String header = row.file().header(id(characteristic));
-        Matcher parts = WITH_UNIT.matcher(header);
-        String unit =
-                characteristic.unit().isEmpty() || header.equalsIgnoreCase(characteristic.name()) || !parts.matches()
-                        ? characteristic.unit()
-                        : Stream.of(parts.group(2), parts.group(3), parts.group(4))
-                                .filter(Objects::nonNull)
-                                .map(SpellingNormaliser::plain)
-                                .filter(REMARK.asMatchPredicate().negate())
-                                .findFirst()
-                                .orElse(characteristic.unit());
-        return new PartRecordCheck.Cell(row.text(id(characteristic)), unit);
+    static MeasuredText cell(FieldRow row, SpecificationCharacteristic characteristic) {
+        return MeasuredText.of(
+                row.text(id(characteristic)),
+                MeasuredHeader.unit(row.file().header(id(characteristic)), characteristic.name()));
     }
 
     /** An empty sheet as CSV, with a column for each characteristic. A supplier that draws codes has a column for them. */
@@ -108,10 +91,5 @@ public final class SupplierSheetColumns {
 
     private static String title(SpecificationCharacteristic one) {
         return PartRecordFile.withUnit(one.name(), SpecificationCharacteristic.asDrawn(one.unit()));
-    }
-
-    private static String withoutUnit(String header) {
-        Matcher parts = WITH_UNIT.matcher(header);
-        return parts.matches() ? parts.group(1) : header;
     }
 }

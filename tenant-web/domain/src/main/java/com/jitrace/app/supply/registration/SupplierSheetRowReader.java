@@ -5,6 +5,7 @@ import com.jitrace.app.goods.lot.LotDateColumns;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.media.UploadedZip;
 import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.measurement.MeasuredText;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.supply.part.PartMeasurementRecord;
 import com.jitrace.app.supply.part.TracingMode;
@@ -54,7 +55,7 @@ record SupplierSheetRowReader(ImportFileCheck check, SupplierSheetTarget target,
                 ? SupplierLabelAdopter.readMark(row.line(), serial, check::fault)
                 : Optional.empty();
         UploadedZip.Found certificate = certificate(row);
-        Map<String, PartRecordCheck.Cell> values = new LinkedHashMap<>();
+        Map<String, MeasuredText> values = new LinkedHashMap<>();
         target.specification()
                 .characteristics()
                 .forEach(one -> values.put(one.name(), SupplierSheetColumns.cell(row, one)));
@@ -65,10 +66,9 @@ record SupplierSheetRowReader(ImportFileCheck check, SupplierSheetTarget target,
                         new PartRecordCheck.Typed(
                                 mark.flatMap(PrintedSerial::number).orElse(serial), certificate.hash(), values),
                         lot(row));
-        // the gate decides about a deviation, but a wrong unit is more likely a wrong column
+        // the gate decides about a deviation
         result.faults().stream()
-                .filter(fault ->
-                        !PartRecordFaultCode.isDeviation(fault) || PartRecordFaultCode.WRONG_UNIT.isCodeOf(fault))
+                .filter(fault -> !PartRecordFaultCode.isDeviation(fault))
                 .forEach(check::fault);
         int pieces = pieces(row);
         String heat = heatBesideLot(row);
@@ -125,7 +125,7 @@ record SupplierSheetRowReader(ImportFileCheck check, SupplierSheetTarget target,
 
     private int pieces(FieldRow row) {
         String cell = row.text(SupplierSheetColumns.QUANTITY);
-        List<BigDecimal> meanings = cell.isEmpty() ? List.of(BigDecimal.ONE) : NumberParser.meanings(cell, "");
+        List<BigDecimal> meanings = cell.isEmpty() ? List.of(BigDecimal.ONE) : NumberParser.meanings(cell);
         Optional<Integer> pieces = meanings.stream()
                 .filter(number -> number.stripTrailingZeros().scale() <= 0
                         && number.signum() > 0

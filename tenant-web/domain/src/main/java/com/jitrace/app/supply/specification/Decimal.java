@@ -6,6 +6,8 @@ import java.util.regex.Pattern;
 
 /** Exact decimals without an exponent, with up to 15 digits on each side of the point; they are written back unchanged. */
 public final class Decimal {
+    static final int DECIMALS_MAX = 15;
+
     private static final Pattern FORM = Pattern.compile("-?[0-9]{1,15}(\\.[0-9]{1,15})?");
 
     private Decimal() {}
@@ -20,11 +22,5 @@ public final class Decimal {
             throw new IllegalArgumentException("a decimal has up to 15 digits on each side of the point: " + text);
         }
         return text;
-    }
-
-    /** A number with a decimal comma in the form that is stored; any other text unchanged. */
-    public static String withPoint(String typed) {
-        String pointed = typed.replace(',', '.');
-        return FORM.matcher(pointed).matches() ? pointed : typed;
     }
 }

@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.specification;
 
+import com.jitrace.app.measurement.MeasuredQuantity;
+import com.jitrace.spi.MeasuredValue;
 import java.math.BigDecimal;
 import java.util.Optional;
 
@@ -42,37 +44,29 @@ public sealed interface NominalValue {
 
         @Override
         public Fit fit(String measured) {
-            Optional<BigDecimal> value = Decimal.read(measured);
-            if (value.isEmpty()) {
-                return coversAllOf(measured) ? Fit.FITS : Fit.DIFFERS;
+            Optional<MeasuredValue> value = MeasuredValue.parse(measured);
+            if (value.filter(one -> one.isWithin(least(), most())).isPresent()) {
+                return Fit.FITS;
             }
-            BigDecimal off = value.get().subtract(nominal);
-            if (lower.isEmpty() && upper.isEmpty()) {
-                return off.signum() == 0 ? Fit.FITS : Fit.DIFFERS;
-            }
-            boolean within = lower.map(least -> off.compareTo(least) >= 0).orElse(true)
-                    && upper.map(most -> off.compareTo(most) <= 0).orElse(true);
-            return within ? Fit.FITS : Fit.OUT_OF_TOLERANCE;
+            return hasTolerance() && value.filter(MeasuredValue::isExact).isPresent()
+                    ? Fit.OUT_OF_TOLERANCE
+                    : Fit.DIFFERS;
         }
 
-        /** Whether each value that a bound like {@code <0.5} or {@code >99} allows is in tolerance. Below a positive bound, none is taken as negative. */
-        private boolean coversAllOf(String bound) {
-            Optional<BigDecimal> least = lower.map(nominal::add);
-            Optional<BigDecimal> most = upper.map(nominal::add);
-            if (bound.startsWith("<")) {
-                return Decimal.read(bound.substring(1))
-                        .filter(end ->
-                                most.filter(limit -> end.compareTo(limit) <= 0).isPresent())
-                        .filter(end -> least.map(limit -> limit.signum() <= 0 && end.signum() > 0)
-                                .orElse(true))
-                        .isPresent();
-            }
-            return bound.startsWith(">")
-                    && most.isEmpty()
-                    && Decimal.read(bound.substring(1))
-                            .filter(end -> least.filter(limit -> end.compareTo(limit) >= 0)
-                                    .isPresent())
-                            .isPresent();
+        MeasuredQuantity quantity(String unit) {
+            return new MeasuredQuantity(unit, least(), most(), Decimal.DECIMALS_MAX);
+        }
+
+        private Optional<BigDecimal> least() {
+            return hasTolerance() ? lower.map(nominal::add) : Optional.of(nominal);
+        }
+
+        private Optional<BigDecimal> most() {
+            return hasTolerance() ? upper.map(nominal::add) : Optional.of(nominal);
+        }
+
+        private boolean hasTolerance() {
+            return lower.isPresent() || upper.isPresent();
         }
 
         @Override

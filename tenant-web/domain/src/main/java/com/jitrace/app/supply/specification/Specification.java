@@ -5,6 +5,7 @@ import com.jitrace.chain.entry.Json;
 import com.jitrace.chain.merkle.Hash;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -35,6 +36,16 @@ public record Specification(
                 throw new IllegalArgumentException("two characteristics have the name " + one.name());
             }
         }
+    }
+
+    /** By its name, which may be in another case unless two names differ only in that. */
+    public Optional<SpecificationCharacteristic> characteristic(String name) {
+        List<SpecificationCharacteristic> alike = characteristics.stream()
+                .filter(one -> one.name().equalsIgnoreCase(name))
+                .toList();
+        return alike.stream()
+                .filter(one -> alike.size() == 1 || one.name().equals(name))
+                .findFirst();
     }
 
     /** The measured values that deviate from the specification. */

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.specification;
 
+import com.jitrace.app.measurement.UnitSpellings;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -8,7 +9,7 @@ import java.util.regex.Pattern;
  * One property to be measured on a part.
  *
  * @param name up to 80 characters, unique in its specification
- * @param unit UCUM, case-sensitive ("mm", "Cel", "N.m"), "" for words and "1" for plain numbers; compared as text, never converted
+ * @param unit UCUM, case-sensitive ("mm", "Cel", "N.m"), "" for words and "1" for plain numbers; measured values are converted into it
  * @param required whether a record without it deviates
  * @param confidential whether the measured value is sealed, so that only the manufacturer and the organisation that measured it can read it
  */
@@ -32,22 +33,9 @@ public record SpecificationCharacteristic(
         return UNIT.matcher(text).matches();
     }
 
-    /** The UCUM code for a unit as drawings write it: µm, °C, mm², Shore A. A text that is a unit already stays. */
-    public static String asUcum(String typed) {
-        return typed.replace("°C", "Cel")
-                .replaceAll("°$", "deg")
-                .replaceAll("[µμ]", "u")
-                .replace('²', '2')
-                .replace('³', '3')
-                .replace('·', '.')
-                .replaceAll("^Shore ([A-D])$", "{Shore$1}");
-    }
-
     /** A unit, or a value that ends with one, as drawings write it, where few people know the UCUM code. */
     public static String asDrawn(String text) {
-        return text.replaceFirst("(^| )\\{Shore([A-D])}$", "$1Shore $2")
-                .replaceFirst("(^| )Cel$", "$1°C")
-                .replaceFirst("(^| )um$", "$1µm");
+        return UnitSpellings.drawn(text);
     }
 
     CanonicalJson json() {

@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.specification;
 
+import com.jitrace.app.measurement.MeasuredValueReader;
+import com.jitrace.app.measurement.UnitSpellings;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,10 +42,10 @@ public final class SpecificationText {
 
     private static Optional<SpecificationCharacteristic> line(String line) {
         List<String> fields = new ArrayList<>(
-                Arrays.stream(line.split(";", -1)).map(String::strip).toList());
+                Arrays.stream(line.split("[;；]", -1)).map(String::strip).toList());
         boolean optional = takeFlag(fields, "optional");
         boolean confidential = takeFlag(fields, "confidential");
-        int equals = fields.get(0).indexOf('=');
+        int equals = fields.get(0).replace('＝', '=').indexOf('=');
         try {
             if (fields.size() == 1 && equals > 0) {
                 String name = fields.get(0).substring(0, equals).strip();
@@ -54,10 +56,10 @@ public final class SpecificationText {
             if (fields.size() != NUMBER_FIELDS) {
                 return Optional.empty();
             }
-            NominalValue number =
-                    new NominalValue.Number(decimal(fields.get(1)), limit(fields.get(2)), limit(fields.get(3)));
-            return Optional.of(new SpecificationCharacteristic(
-                    fields.get(0), SpecificationCharacteristic.asUcum(fields.get(4)), number, !optional, confidential));
+            String unit = UnitSpellings.stored(fields.get(4));
+            NominalValue number = new NominalValue.Number(
+                    decimal(fields.get(1), unit), limit(fields.get(2), unit), limit(fields.get(3), unit));
+            return Optional.of(new SpecificationCharacteristic(fields.get(0), unit, number, !optional, confidential));
         } catch (IllegalArgumentException unreadable) {
             return Optional.empty(); // the caller gets the line and can show it to the user
         }
@@ -69,13 +71,14 @@ public final class SpecificationText {
                         .removeIf(field -> field.toLowerCase(Locale.ROOT).equals(flag));
     }
 
-    private static BigDecimal decimal(String text) {
-        return Decimal.read(Decimal.withPoint(text.startsWith("+") ? text.substring(1) : text))
+    private static BigDecimal decimal(String text, String unit) {
+        return Decimal.read(text)
+                .or(() -> MeasuredValueReader.exactNumber(text, unit))
                 .orElseThrow(() -> new IllegalArgumentException("not a decimal: " + text));
     }
 
-    private static Optional<BigDecimal> limit(String text) {
-        return text.isEmpty() ? Optional.empty() : Optional.of(decimal(text));
+    private static Optional<BigDecimal> limit(String text, String unit) {
+        return text.isEmpty() ? Optional.empty() : Optional.of(decimal(text, unit));
     }
 
     /** The characteristics as text that {@link #read} accepts. */

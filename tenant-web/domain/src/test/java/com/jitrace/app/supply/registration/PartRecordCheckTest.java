@@ -2,9 +2,9 @@ package com.jitrace.app.supply.registration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.measurement.MeasuredText;
 import com.jitrace.app.supply.part.PartMeasurementRecord;
 import com.jitrace.app.supply.part.SomeParts;
-import com.jitrace.app.supply.registration.PartRecordCheck.Cell;
 import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationText;
@@ -19,13 +19,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PartRecordCheckTest {
-    private static PartRecordCheck.Result check(String serial, String certificate, Map<String, Cell> cells) {
+    private static PartRecordCheck.Result check(String serial, String certificate, Map<String, MeasuredText> cells) {
         return new PartRecordCheck(SomeParts.shaft(), SomeParts.PRODUCT, 3)
                 .check("ABCDE/17", new PartRecordCheck.Typed(serial, certificate, cells));
     }
 
-    private static Map<String, Cell> cells(String length) {
-        return Map.of("length", new Cell(length, "mm"), "hardness", new Cell("60", "[HRC]"));
+    private static Map<String, MeasuredText> cells(String length) {
+        return Map.of("length", MeasuredText.of(length, "mm"), "hardness", MeasuredText.of("60", "[HRC]"));
     }
 
     @Test
@@ -38,13 +38,13 @@ class PartRecordCheckTest {
                         "",
                         Map.of(
                                 "Length (mm)",
-                                new Cell("10", ""),
+                                MeasuredText.of("10", ""),
                                 "HARDNESS",
-                                new Cell("60", "[HRC]"),
+                                MeasuredText.of("60", "[HRC]"),
                                 "item",
-                                new Cell("0", ""))))
+                                MeasuredText.of("0", ""))))
                 .isEqualTo(check("", "", cells("10")));
-        assertThat(check("", "", cells("10 cm")).faults()).isNotEmpty();
+        assertThat(check("", "", cells("1 cm"))).isEqualTo(check("", "", cells("10")));
         assertThat(check("", "", cells("500,125")).record())
                 .as("neither meaning is near")
                 .isEmpty();
@@ -52,14 +52,17 @@ class PartRecordCheckTest {
 
     @Test
     void aUnitInCapitalsIsUnderstoodUnlessItMayBeMilliOrMega() {
-        for (Cell length : List.of(new Cell("10", "MM"), new Cell("10 MM", ""), new Cell("10MM", "MM"))) {
-            assertThat(check("", "", Map.of("length", length, "hardness", new Cell("60", "[HRC]"))))
+        for (MeasuredText length :
+                List.of(MeasuredText.of("10", "MM"), MeasuredText.of("10 MM", ""), MeasuredText.of("10MM", "MM"))) {
+            assertThat(check("", "", Map.of("length", length, "hardness", MeasuredText.of("60", "[HRC]"))))
                     .isEqualTo(check("", "", cells("10")));
         }
         Specification power = new Specification(
                 ((SpecificationText.Read) SpecificationText.read("power;5;-1;1;mW")).characteristics(), List.of());
         assertThat(new PartRecordCheck(power, SomeParts.PRODUCT, 1)
-                        .check("ABCDE/17", new PartRecordCheck.Typed("", "", Map.of("power", new Cell("5", "MW"))))
+                        .check(
+                                "ABCDE/17",
+                                new PartRecordCheck.Typed("", "", Map.of("power", MeasuredText.of("5", "MW"))))
                         .faults())
                 .extracting(PartRecordCheckTest::codeOf)
                 .containsExactly(PartRecordFaultCode.WRONG_UNIT);
@@ -68,7 +71,7 @@ class PartRecordCheckTest {
     @Test
     void blanksThatCannotBeTypedAreSpacesInSerialAndLot() {
         for (String typed : List.of("A 7", "A\u00A07", "A\t7", "A\r\n7")) {
-            PartMeasurementRecord record = check(typed, "", Map.of("lot", new Cell(typed, "")))
+            PartMeasurementRecord record = check(typed, "", Map.of("lot", MeasuredText.of(typed, "")))
                     .record()
                     .orElseThrow();
             assertThat(List.of(record.serial(), record.lot())).containsOnly("A 7");
@@ -77,10 +80,10 @@ class PartRecordCheckTest {
 
     @Test
     void wideCharactersNameTheSameDesignation() {
-        Map<String, Cell> cells = new HashMap<>(cells("10"));
-        cells.put("material", new Cell("１．４３０１", ""));
+        Map<String, MeasuredText> cells = new HashMap<>(cells("10"));
+        cells.put("material", MeasuredText.of("１．４３０１", ""));
         PartRecordCheck.Result wide = check("", "", cells);
-        cells.put("material", new Cell("1.4301", ""));
+        cells.put("material", MeasuredText.of("1.4301", ""));
         assertThat(wide).isEqualTo(check("", "", cells));
     }
 
@@ -104,7 +107,7 @@ class PartRecordCheckTest {
     void whatNoRecordCanHoldCannotBeWritten() {
         assertThat(check("x".repeat(81), "", cells("10")).record()).isEmpty();
         assertThat(check("", "no hash", cells("10")).record()).isEmpty();
-        PartRecordCheck.Result unknown = check("", "", Map.of("colour", new Cell("red", "")));
+        PartRecordCheck.Result unknown = check("", "", Map.of("colour", MeasuredText.of("red", "")));
         assertThat(unknown.record()).isEmpty();
         assertThat(unknown.faults())
                 .extracting(PartRecordCheckTest::codeOf)
@@ -133,11 +136,7 @@ class PartRecordCheckTest {
                         new PartRecordCheck.Typed(
                                 "S-1",
                                 "",
-                                Map.of(
-                                        "length",
-                                        new PartRecordCheck.Cell("10,05", "mm"),
-                                        "Lot",
-                                        new PartRecordCheck.Cell("L-7", ""))));
+                                Map.of("length", MeasuredText.of("10,05", "mm"), "Lot", MeasuredText.of("L-7", ""))));
         PartMeasurementRecord record = result.record().orElseThrow();
         assertThat(record.measured().values())
                 .containsExactly(Map.entry("length", new MeasuredValues.Value("10.05", "mm")));
@@ -160,7 +159,7 @@ class PartRecordCheckTest {
                 List.of(SomeParts.number("moisture", "%", limit[0], limit[1], limit[2], false)), List.of());
 
         PartRecordCheck.Result result = new PartRecordCheck(moisture, SomeParts.PRODUCT, 1)
-                .check("ABCDE/17", new PartRecordCheck.Typed("", "", Map.of("moisture", new Cell(typed, "%"))));
+                .check("ABCDE/17", new PartRecordCheck.Typed("", "", Map.of("moisture", MeasuredText.of(typed, "%"))));
 
         assertThat(result.record().orElseThrow().measured().value("moisture").map(MeasuredValues.Value::text))
                 .isEqualTo(Optional.ofNullable(recorded));

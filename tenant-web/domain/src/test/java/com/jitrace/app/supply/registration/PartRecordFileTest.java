@@ -2,6 +2,7 @@ package com.jitrace.app.supply.registration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.measurement.MeasuredText;
 import com.jitrace.app.supply.part.SomeParts;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.table.BoundedWorkbook;
@@ -66,9 +67,9 @@ class PartRecordFileTest {
                         "S-1",
                         "",
                         Map.of(
-                                "length", new PartRecordCheck.Cell("10.05", "mm"),
-                                "hardness", new PartRecordCheck.Cell("60", "[HRC]"),
-                                "material", new PartRecordCheck.Cell("1.4301", ""))));
+                                "length", MeasuredText.of("10.05", "mm"),
+                                "hardness", MeasuredText.of("60", "[HRC]"),
+                                "material", MeasuredText.of("1.4301", ""))));
     }
 
     @Test

@@ -33,6 +33,15 @@ class SpecificationTextTest {
     }
 
     @Test
+    void aLineMayBeTypedWithAChineseKeyboard() {
+        SpecificationText.Read read = (SpecificationText.Read)
+                SpecificationText.read("内阻；１２；－2；＋2,5；mΩ\n温度；60；；10；℃\n壁厚；2；-50 µm；；毫米\n外观＝合格");
+        assertThat(SpecificationText.write(read.characteristics()))
+                .isEqualTo("内阻; 12; -2; 2.5; mΩ\n温度; 60; ; 10; °C\n壁厚; 2; -0.05; ; mm\n外观 = 合格");
+        assertThat(read.characteristics().getFirst().unit()).isEqualTo("mOhm");
+    }
+
+    @Test
     void unitsAreTakenAsDrawingsWriteThem() {
         SpecificationText.Read read =
                 (SpecificationText.Read) SpecificationText.read("a;1;;;Shore A\nb;1;;;µm\nc;1;;;°C\nd;1;;;N/mm²");

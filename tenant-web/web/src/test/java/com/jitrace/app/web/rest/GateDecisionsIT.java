@@ -103,6 +103,23 @@ class GateDecisionsIT {
     }
 
     @Test
+    void aValueThatCannotBeReadDecidesNothingAndADecimalCommaIsRead() {
+        BRAND.admin.post("parts/" + parts.product(), """
+                {"tracing": "PIECE", "characteristics": [
+                  {"name": "length", "nominal": "10.0", "lower": "-0.05", "upper": "0.1", "unit": "mm"},
+                  {"name": "material", "words": "1.4301"}]}""").expect(200);
+        JsonObject asked = measured(gate, 0, "10 kg", "1.4301");
+        assertThat(asked.getString("decision")).isEqualTo("MEASURE");
+        assertThat(Reply.rows(asked, "measure").getFirst().getString("unreadable"))
+                .contains("kg", "mm");
+        assertThat(BRAND.clerk.list(gate.scans())).isEmpty();
+
+        assertDecision(measured(gate, 0, "10,04", "1.4301"), "ACCEPT");
+        assertDecision(measured(gate, 1, "1.02 cm", "1.4301"), "QUARANTINE", "OUT_OF_TOLERANCE");
+        assertThat(BRAND.clerk.list(gate.scans()).toString()).contains("10.04", "10.2");
+    }
+
+    @Test
     void aFailedPartStaysOutWhenItsGatesAreClosed() {
         BRAND.admin.post("parts/" + parts.product(), """
                 {"tracing": "PIECE", "characteristics": [

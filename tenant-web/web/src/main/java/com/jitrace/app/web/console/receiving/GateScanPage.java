@@ -48,7 +48,7 @@ public class GateScanPage {
             "live.failed",
             "live.no-camera",
             "live.measure-first",
-            "live.no-number",
+            "live.unreadable",
             "live.sample-good",
             "live.to-measure",
             "errand.MEASURE",

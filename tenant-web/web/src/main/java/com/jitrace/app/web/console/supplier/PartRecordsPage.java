@@ -195,7 +195,8 @@ public class PartRecordsPage {
     private void tell(FieldFault fault) {
         String where = consolePageContext.items(fault.field().isEmpty() ? fault.value() : fault.field());
         consolePageContext.refuse((where.isEmpty() ? "" : where + ": ")
-                + consolePageContext.say(fault.why().key(), SpecificationCharacteristic.asDrawn(fault.suggestion())));
+                + consolePageContext.say(
+                        fault.why().key(), fault.why().arguments().toArray()));
     }
 
     public PlaceForm getPlace() {

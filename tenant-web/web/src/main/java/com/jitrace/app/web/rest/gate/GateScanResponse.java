@@ -12,6 +12,7 @@ import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.specification.NominalValue;
 import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.RestResponses;
 import java.util.List;
 import java.util.Map;
@@ -138,14 +139,22 @@ public record GateScanResponse(
             @Schema(description = "Whether the value is a decimal")
             boolean number,
 
-            boolean required) {
-        static WantedMeasurement of(SpecificationCharacteristic one) {
+            boolean required,
+
+            @Schema(description = "Why the value that was sent cannot be read; the scan has decided nothing")
+            Optional<String> unreadable) {
+        static WantedMeasurement of(
+                SpecificationCharacteristic one, GateScanService.MeasurementsAsked asked, Language language) {
             return new WantedMeasurement(
                     one.name(),
                     one.unit(),
                     one.target().shown(),
                     one.target() instanceof NominalValue.Number,
-                    one.required());
+                    one.required(),
+                    asked.unreadable().stream()
+                            .filter(value -> value.name().equals(one.name()))
+                            .findFirst()
+                            .map(value -> value.why().in(Texts.in(language))));
         }
     }
 
@@ -198,7 +207,7 @@ public record GateScanResponse(
                 scan.unit().map(GateUnitProblem::of));
     }
 
-    static GateScanResponse of(GateScanService.MeasurementsAsked asked) {
+    static GateScanResponse of(GateScanService.MeasurementsAsked asked, Language language) {
         return new GateScanResponse(
                 asked.clientId(),
                 RecordedGateDecisionResponse.name(asked.item()),
@@ -206,7 +215,7 @@ public record GateScanResponse(
                 asked.product(),
                 Optional.empty(),
                 Optional.of(asked.specification().characteristics().stream()
-                        .map(WantedMeasurement::of)
+                        .map(one -> WantedMeasurement.of(one, asked, language))
                         .toList()),
                 Optional.empty(),
                 Optional.empty(),

@@ -67,7 +67,7 @@ public class GateScansResource {
         return switch (answer) {
             case GateScanService.Decided decided ->
                 GateScanResponse.of(decided, expectedPartAppearanceService.of(decided.scan()), language);
-            case GateScanService.MeasurementsAsked asked -> GateScanResponse.of(asked);
+            case GateScanService.MeasurementsAsked asked -> GateScanResponse.of(asked, language);
             case GateScanService.NoGate none -> throw RequestValidation.notFound();
         };
     }

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.part;
 
+import com.jitrace.app.measurement.UnitSpellings;
 import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.supply.specification.NominalValue;
 import com.jitrace.app.supply.specification.Specification;
@@ -52,7 +53,11 @@ public record SpecificationRequest(
                             upper.map(SpecificationRequest::decimal))
                     : new NominalValue.Words(words.orElse(""));
             return new SpecificationCharacteristic(
-                    name, unit.orElse(""), target, required.orElse(true), confidential.orElse(false));
+                    name,
+                    UnitSpellings.stored(unit.orElse("")),
+                    target,
+                    required.orElse(true),
+                    confidential.orElse(false));
         }
     }
 

@@ -32,8 +32,9 @@ class MeasurementFilesIT {
     void aPointSeparatesThousandsOnlyInAFileWithDecimalCommas() {
         specifyMass(foundry.part());
         assertThat(enter("serial;mass", "A1;1.234,5", "A2;1.250")).containsExactly("1234.5", "1250");
-        assertThat(enter("serial;mass", "B1;1234.5", "B2;1.250")).containsExactly("1234.5", "1.250");
-        assertThat(enter("serial;mass", "C1;1234,5", "C2;12.500")).containsExactly("1234.5", "12.500");
+        assertThat(foundry.send("serial;mass", "B1;1234.5", "B2;1.250").faults())
+                .containsExactly("NUMBER_AMBIGUOUS");
+        assertThat(enter("serial;mass", "C1;1234,5", "C2;12.500")).containsExactly("1234.5", "12500");
 
         TestSupply supply = TestSupply.drawn(BRAND, MAKER, 2);
         specifyMass(supply.parts().product());
@@ -43,9 +44,10 @@ class MeasurementFilesIT {
     @Test
     void unitsCanHaveARowBelowTheHeader() {
         assertThat(enter("serial;wall", "单位;(mm)", "A1;12.5", "A2;12")).containsExactly("12.5", "12");
-        assertThat(foundry.send("serial;wall", "-;cm", "B1;12").faults()).containsExactly("WRONG_UNIT");
+        assertThat(enter("serial;wall", "-;cm", "D1;1.2", "D2;1.25")).containsExactly("12", "12.5");
+        assertThat(foundry.send("serial;wall", "-;kg", "B1;12").faults()).containsExactly("WRONG_UNIT");
         foundry.send("serial;wall [mm]", ";cm", "B1;12").expect(422);
-        assertThat(enter("serial;wall", "C;open", "C2;12")).containsExactly("open", "12");
+        assertThat(foundry.send("serial;wall", "C;open", "C2;12").faults()).containsExactly("VALUE_FORM");
 
         assertThat(register(TestSupply.drawn(BRAND, MAKER, 2), "code;length\n;mm", "10.05", "10"))
                 .containsExactly("10.05", "10");
