@@ -133,7 +133,12 @@ public final class PackTexts {
     public String format(ProductAttribute attribute, String value) {
         String text;
         if (attribute.type() instanceof ValueType.WholeNumber || attribute.type() instanceof ValueType.Decimal) {
-            text = number(new BigDecimal(value));
+            MeasuredValue measured = MeasuredValue.parse(value)
+                    .orElseGet(() -> new MeasuredValue(MeasuredValue.Relation.EXACT, new BigDecimal(value)));
+            if (measured.equals(MeasuredValue.NOT_DETECTED)) {
+                return platform.getString("value.not-detected");
+            }
+            text = measured.relation().sign() + number(measured.number());
         } else if (attribute.type() instanceof ValueType.Day) {
             text = say(new Phrase.Day(LocalDate.parse(value)));
         } else if (attribute.type() instanceof ValueType.Text) {

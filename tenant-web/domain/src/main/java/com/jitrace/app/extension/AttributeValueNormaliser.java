@@ -1,19 +1,17 @@
 package com.jitrace.app.extension;
 
-import com.jitrace.app.measurement.MeasuredValueReader;
 import com.jitrace.app.text.DayParser;
 import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.app.text.TestResultParser;
 import com.jitrace.app.text.YesNoParser;
 import com.jitrace.spi.MessageBundle;
 import com.jitrace.spi.ProductAttribute;
-import com.jitrace.spi.Unit;
 import com.jitrace.spi.ValueType;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Turns values as people write them into the canonical text that packs check. */
+/** Turns days, words and choices as people write them into the canonical text that packs check. */
 final class AttributeValueNormaliser {
     private AttributeValueNormaliser() {}
 
@@ -32,12 +30,7 @@ final class AttributeValueNormaliser {
     }
 
     private static Stream<String> meanings(PackDescription pack, ProductAttribute attribute, String typed) {
-        if (attribute.type() instanceof ValueType.WholeNumber || attribute.type() instanceof ValueType.Decimal) {
-            return MeasuredValueReader.exactNumber(
-                            typed, attribute.unit().map(Unit::symbol).orElse(""))
-                    .stream()
-                    .map(number -> number.stripTrailingZeros().toPlainString());
-        } else if (attribute.type() instanceof ValueType.Day) {
+        if (attribute.type() instanceof ValueType.Day) {
             return days(typed);
         } else if (attribute.type() instanceof ValueType.Text) {
             // a field that takes a day or a month is a text with a pattern

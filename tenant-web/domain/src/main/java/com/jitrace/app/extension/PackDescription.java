@@ -12,7 +12,11 @@ import com.jitrace.spi.Phrase;
 import com.jitrace.spi.ProductAttribute;
 import com.jitrace.spi.Report;
 import com.jitrace.spi.Values;
+import com.jitrace.spi.packfile.FactType;
 import com.jitrace.spi.packfile.Facts;
+import com.jitrace.spi.packfile.FieldDefinition;
+import com.jitrace.spi.packfile.FilePack;
+import com.jitrace.spi.packfile.StepDefinition;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -26,6 +30,7 @@ import java.util.stream.Stream;
  * What a pack declares. It is read once, so that forms and pages need none of the pack's code.
  *
  * @param texts in English, Chinese and the pack's further languages
+ * @param measuredFields the numbers of a brand's own steps, by the ids of step and field
  */
 public record PackDescription(
         String id,
@@ -37,7 +42,8 @@ public record PackDescription(
         List<BusinessStep> businessSteps,
         List<ProductAttribute> settings,
         List<Report> reports,
-        List<Example> examples) {
+        List<Example> examples,
+        Map<String, Map<String, FieldDefinition>> measuredFields) {
     static final int DECLARATIONS_MAX = 200;
 
     /** Runs the pack's code. */
@@ -61,7 +67,19 @@ public record PackDescription(
                 bounded(pack.businessSteps()),
                 bounded(pack.settings()),
                 bounded(pack.reports()),
-                bounded(pack.examples()));
+                bounded(pack.examples()),
+                measuredFields(pack));
+    }
+
+    private static Map<String, Map<String, FieldDefinition>> measuredFields(IndustryPack pack) {
+        return pack instanceof FilePack own && own.id().equals(BrandOwnRulePack.PACK)
+                ? own.file().steps().stream()
+                        .collect(Collectors.toUnmodifiableMap(
+                                StepDefinition::id,
+                                step -> step.fields().stream()
+                                        .filter(field -> field.factType() == FactType.NUMBER)
+                                        .collect(Collectors.toUnmodifiableMap(FieldDefinition::id, field -> field))))
+                : Map.of();
     }
 
     PackDescription withId(String other) {
@@ -75,7 +93,8 @@ public record PackDescription(
                 businessSteps,
                 settings,
                 reports,
-                examples);
+                examples,
+                measuredFields);
     }
 
     private static <T> List<T> bounded(List<T> declared) {
@@ -141,7 +160,8 @@ public record PackDescription(
                         .orElseGet(() -> stepAttributes.entrySet().stream()
                                 .filter(act -> act.getKey().id().equals(step))
                                 .flatMap(act -> act.getValue().stream())
-                                .toList()));
+                                .toList()),
+                step.substring(step.indexOf('.') + 1));
     }
 
     /** The pack's share of a stored step's values. */

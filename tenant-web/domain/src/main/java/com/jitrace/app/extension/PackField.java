@@ -1,17 +1,32 @@
 package com.jitrace.app.extension;
 
+import com.jitrace.app.measurement.MeasuredReading;
+import com.jitrace.app.measurement.MeasuredText;
+import com.jitrace.app.table.DecimalMark;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.text.BilingualText;
+import com.jitrace.app.text.Texts;
+import com.jitrace.spi.MeasuredValue;
 import com.jitrace.spi.Problem;
 import com.jitrace.spi.ProductAttribute;
+import com.jitrace.spi.Unit;
 import com.jitrace.spi.ValueType;
 import com.jitrace.spi.packfile.FieldDefinition;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
-/** One attribute of a pack, with its words. */
-public record PackField(PackDescription pack, ProductAttribute attribute) {
+/**
+ * One attribute of a pack, with its words.
+ *
+ * @param step the id of the step whose limits apply, because steps can share a field; or ""
+ */
+public record PackField(PackDescription pack, ProductAttribute attribute, String step) {
+    public PackField(PackDescription pack, ProductAttribute attribute) {
+        this(pack, attribute, "");
+    }
+
     /** {@code pack.attribute} */
     public String name() {
         return pack.qualified(attribute.id());
@@ -48,18 +63,73 @@ public record PackField(PackDescription pack, ProductAttribute attribute) {
 
     /** The canonical text of a value as people write it; the text itself if it has not exactly one meaning. */
     public String canonical(String typed) {
-        return AttributeValueNormaliser.canonical(pack, attribute, typed.strip());
+        String text = typed.strip();
+        if (type() != PackFieldType.NUMBER) {
+            return AttributeValueNormaliser.canonical(pack, attribute, text);
+        }
+        return switch (read(MeasuredText.of(text), DecimalMark.NO_FILE)) {
+            case MeasuredReading.Read read -> stored(text, read.value());
+            case MeasuredReading.NoValue none -> measured().isPresent() ? "" : text;
+            case MeasuredReading.Unreadable error -> text;
+        };
+    }
+
+    /** Reads a value of a number. */
+    public MeasuredReading read(MeasuredText written, DecimalMark decimalMark) {
+        return PackNumberReader.read(attribute, measured(), written, decimalMark);
+    }
+
+    /** The canonical text of a value that was read. It keeps the zeros at its end only if it was typed in that form. */
+    public String stored(String typed, MeasuredValue value) {
+        return value.written().equals(typed) && check(typed).isEmpty()
+                ? typed
+                : new MeasuredValue(value.relation(), value.number().stripTrailingZeros()).written();
+    }
+
+    /** Why a typed number cannot be read, where that says more than its {@link #problems}. */
+    Optional<BilingualText> unreadable(String typed) {
+        return type() == PackFieldType.NUMBER
+                        && read(MeasuredText.of(typed), DecimalMark.NO_FILE) instanceof MeasuredReading.Unreadable error
+                        && (measured().isPresent() || error.cause().isAboutUnit())
+                ? Optional.of(BilingualText.by(language ->
+                        label(language.locale()) + ": " + error.why().in(Texts.in(language))))
+                : Optional.empty();
+    }
+
+    /** "" if it has none. */
+    public String unit() {
+        return attribute.unit().map(Unit::symbol).orElse("");
+    }
+
+    /** Whether a step without its value is not passed. */
+    public boolean hasLimit() {
+        return measured().filter(FieldDefinition::hasLimit).isPresent();
+    }
+
+    private Optional<FieldDefinition> measured() {
+        return Optional.ofNullable(
+                pack.measuredFields().getOrDefault(step, Map.of()).get(attribute.id()));
+    }
+
+    /** A number of a brand's own step may also be a bound, or "not detected". The code of an installed pack could not compute with those. */
+    List<Problem> check(String value) {
+        return MeasuredValue.parse(value)
+                .filter(read -> !read.isExact()
+                        && pack.measuredFields().values().stream()
+                                .anyMatch(fields -> fields.containsKey(attribute.id())))
+                .map(read -> read.equals(MeasuredValue.NOT_DETECTED)
+                        ? List.<Problem>of()
+                        : attribute.check(read.number().toPlainString()))
+                .orElseGet(() -> attribute.check(value));
     }
 
     /** With its unit. A value that this version of the pack would not take is shown as it is stored. */
     public String format(String value, Locale language) {
-        return !value.isEmpty() && attribute.check(value).isEmpty()
-                ? pack.texts(language).format(attribute, value)
-                : value;
+        return !value.isEmpty() && check(value).isEmpty() ? pack.texts(language).format(attribute, value) : value;
     }
 
     public List<Problem> problems(String value) {
-        return attribute.check(value).stream()
+        return check(value).stream()
                 .map(problem -> new Problem(name(), problem.code(), problem.arguments()))
                 .toList();
     }

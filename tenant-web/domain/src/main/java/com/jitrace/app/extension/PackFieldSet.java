@@ -11,11 +11,19 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The fields that one pack adds to one form. Outside the pack their values are named {@code pack.attribute}. */
-public record PackFieldSet(PackDescription pack, List<ProductAttribute> attributes) {
+/**
+ * The fields that one pack adds to one form. Outside the pack their values are named {@code pack.attribute}.
+ *
+ * @param step as in {@link PackField}
+ */
+public record PackFieldSet(PackDescription pack, List<ProductAttribute> attributes, String step) {
+    public PackFieldSet(PackDescription pack, List<ProductAttribute> attributes) {
+        this(pack, attributes, "");
+    }
+
     public List<PackField> fields() {
         return attributes.stream()
-                .map(attribute -> new PackField(pack, attribute))
+                .map(attribute -> new PackField(pack, attribute, step))
                 .toList();
     }
 
@@ -24,7 +32,8 @@ public record PackFieldSet(PackDescription pack, List<ProductAttribute> attribut
         Map<String, String> own = new HashMap<>();
         for (ProductAttribute attribute : attributes) {
             String value = named.getOrDefault(pack.qualified(attribute.id()), "");
-            if (!value.isEmpty() && attribute.check(value).isEmpty()) {
+            if (!value.isEmpty()
+                    && new PackField(pack, attribute, step).check(value).isEmpty()) {
                 own.put(attribute.id(), value);
             }
         }
@@ -51,6 +60,7 @@ public record PackFieldSet(PackDescription pack, List<ProductAttribute> attribut
         named.entrySet()
                 .removeIf(one -> !pack.owns(one.getKey()) || one.getValue().isBlank());
         fields().forEach(field -> named.computeIfPresent(field.name(), (name, value) -> field.canonical(value)));
+        named.values().removeIf(String::isEmpty);
         return named;
     }
 
@@ -67,6 +77,8 @@ public record PackFieldSet(PackDescription pack, List<ProductAttribute> attribut
                             .map(field -> field.fault(problem))
                             .orElseGet(() -> BilingualText.of("packs.unknown-field", name)));
         }
+        fields().forEach(field ->
+                field.unreadable(named.getOrDefault(field.name(), "")).ifPresent(why -> faults.put(field.name(), why)));
         return faults;
     }
 

@@ -38,6 +38,11 @@ public record MeasuredHeader(String name, String unit) {
                         .orElse(""));
     }
 
+    /** Whether it has no unit, or one that can be converted into this one. */
+    public boolean fits(String wanted) {
+        return !(UnitConversion.of(unit, wanted) instanceof UnitConversion.Impossible);
+    }
+
     /** Whether the header is this name, alone or with a unit. Capitals and punctuation do not matter in the name. */
     public static boolean names(String header, String name) {
         return ImportField.spelled(name).test(header)
@@ -47,11 +52,9 @@ public record MeasuredHeader(String name, String unit) {
 
     /** The unit that a header gives to the quantity of this name; "" if its brackets are part of the name. */
     public static String unit(String header, String name) {
-        if (ImportField.spelled(name).test(header)) {
-            return "";
-        }
         String bare = unitWithoutBrackets(header, name);
-        return bare.isEmpty() ? of(header).unit : bare;
+        String unit = bare.isEmpty() ? of(header).unit : bare;
+        return ImportField.spelled(name).test(header) && unit.equalsIgnoreCase(of(name).unit) ? "" : unit;
     }
 
     /** As in {@code Pressure psi}, {@code speed_rpm} or {@code 电压V}. */

@@ -2,6 +2,7 @@ package com.jitrace.app.measurement;
 
 import java.math.BigDecimal;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -11,8 +12,18 @@ import java.util.stream.Stream;
  * @param least the smallest value that passes
  * @param most the largest value that passes
  * @param decimals how many can be stored
+ * @param possible whether the field can have a number at all
  */
-public record MeasuredQuantity(String unit, Optional<BigDecimal> least, Optional<BigDecimal> most, int decimals) {
+public record MeasuredQuantity(
+        String unit,
+        Optional<BigDecimal> least,
+        Optional<BigDecimal> most,
+        int decimals,
+        Predicate<BigDecimal> possible) {
+    public MeasuredQuantity(String unit, Optional<BigDecimal> least, Optional<BigDecimal> most, int decimals) {
+        this(unit, least, most, decimals, any -> true);
+    }
+
     public static MeasuredQuantity withoutLimits(String unit, int decimals) {
         return new MeasuredQuantity(unit, Optional.empty(), Optional.empty(), decimals);
     }

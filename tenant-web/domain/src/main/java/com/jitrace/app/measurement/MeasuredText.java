@@ -14,6 +14,11 @@ public record MeasuredText(String text, List<String> units) {
         units = units.stream().filter(unit -> !unit.isBlank()).distinct().toList();
     }
 
+    /** Whether a unit stands in the text or apart from it. */
+    public boolean hasUnit() {
+        return !units.isEmpty() || !text.strip().matches("[^ ]*[0-9]|[^0-9]*|[0-9., ]*");
+    }
+
     /** @param units empty ones are left out */
     public static MeasuredText of(String text, String... units) {
         return new MeasuredText(text, Stream.of(units).toList());

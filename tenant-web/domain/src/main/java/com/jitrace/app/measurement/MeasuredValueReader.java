@@ -35,6 +35,11 @@ public final class MeasuredValueReader {
     /** A conversion that does not come out even keeps this many digits, or one more than were written. */
     private static final int CONVERTED_DIGITS = 6;
 
+    private static final int ROUNDED_DIGITS_MIN = 3;
+
+    /** A factor like 1000, 500 or 60 adds no more digits, and its result is never rounded. */
+    private static final int EVEN_FACTOR_DIGITS = 1;
+
     private static final Pattern NO_VALUE = Pattern.compile("(?i)|-{1,3}|/|n[/.]? ?a\\.?|k\\. ?a\\.|无|不适用");
     private static final Pattern NOT_DETECTED =
             Pattern.compile("(?i)n\\.? ?d\\.?|n\\. ?n\\.|not detected|bdl|< ?(lod|mdl|dl)|未检出|未检测到|nicht nachweisbar");
@@ -149,9 +154,11 @@ public final class MeasuredValueReader {
         boolean decimalsNear = quantity.isNearALimit(withDecimals);
         boolean thousandsNear = quantity.isNearALimit(withThousands);
         DecimalMark own = hasComma ? DecimalMark.COMMA : DecimalMark.POINT;
-        if (decimalMark == own || (decimalMark == DecimalMark.NO_FILE && !hasComma)) {
+        if (decimalMark == own || (decimalMark == DecimalMark.NO_FILE && !hasComma && quantity.decimals() > 0)) {
             boolean looksLikeASlip = thousandsNear && quantity.passes(withThousands) && !quantity.passes(withDecimals);
             return looksLikeASlip ? Optional.empty() : Optional.of(withDecimals);
+        } else if (quantity.possible().test(withDecimals) != quantity.possible().test(withThousands)) {
+            return Optional.of(quantity.possible().test(withDecimals) ? withDecimals : withThousands);
         } else if (decimalMark == DecimalMark.COMMA || decimalMark == DecimalMark.POINT) {
             return decimalsNear && !thousandsNear ? Optional.empty() : Optional.of(withThousands);
         } else if (decimalsNear != thousandsNear) {
@@ -160,7 +167,11 @@ public final class MeasuredValueReader {
                     ? Optional.of(withDecimals)
                     : Optional.of(withThousands).filter(any -> hasComma);
         }
-        return hasComma || decimalsNear ? Optional.empty() : Optional.of(withDecimals);
+        boolean open = hasComma
+                || decimalsNear
+                || quantity.decimals() == 0
+                || decimalMark == DecimalMark.UNKNOWN_WITH_SEMICOLONS;
+        return open ? Optional.empty() : Optional.of(withDecimals);
     }
 
     /** With another number of decimals than three. */
@@ -181,11 +192,15 @@ public final class MeasuredValueReader {
                 .stripTrailingZeros();
         if (exact.precision() - exact.scale() < -WITHOUT_FACTOR_TAIL.getPrecision()) {
             return BigDecimal.ZERO;
-        } else if (exact.precision() < COMPUTED_DIGITS) {
-            return isComputed(number) ? rounded(exact, quantity.decimals()) : exact;
         }
-        int digits = Math.max(CONVERTED_DIGITS, written.precision() + 1);
-        return rounded(exact, Math.clamp((long) digits - exact.precision() + exact.scale(), 0, quantity.decimals()));
+        boolean isEven = !isComputed(number) && exact.precision() <= written.precision() + EVEN_FACTOR_DIGITS;
+        if (isEven || (exact.precision() < COMPUTED_DIGITS && exact.scale() <= quantity.decimals())) {
+            return exact;
+        }
+        int wholeDigits = exact.precision() - exact.scale();
+        int wanted = Math.max(CONVERTED_DIGITS, written.precision() + 1) - wholeDigits;
+        // a field that is too coarse for the value refuses it: a pound is not 0 kg
+        return rounded(exact, Math.max(ROUNDED_DIGITS_MIN - wholeDigits, Math.clamp(wanted, 0, quantity.decimals())));
     }
 
     private static boolean isComputed(BigDecimal number) {

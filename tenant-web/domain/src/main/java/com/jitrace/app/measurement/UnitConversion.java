@@ -62,7 +62,7 @@ sealed interface UnitConversion {
 
         /** A plain number may count pieces, and "%" stands for "% vol". */
         private static boolean isSameWord(String written, String wanted) {
-            return (wanted.isEmpty() || wanted.equals("1"))
+            return (wanted.isEmpty() || wanted.equals("1") || NumberParser.isWordForPieces(wanted))
                     ? written.equals("1") || NumberParser.isWordForPieces(written)
                     : SpellingNormaliser.plain(wanted).startsWith(SpellingNormaliser.plain(written) + " ")
                             && UcumUnit.of(UnitSpellings.code(wanted)).isEmpty();

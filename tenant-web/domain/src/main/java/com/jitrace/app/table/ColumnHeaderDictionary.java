@@ -137,8 +137,8 @@ public enum ColumnHeaderDictionary implements Predicate<String> {
             "(fechade)?consumopreferente"),
     STATUS(
             CellValueKind.STATUS,
-            "(item|code|lot|batch|print|scan|order|delivery|shipment|shipping|quality|qc|inspection)?(status|result)",
-            "(订单|单据|发货)?状态|(检测|检验)?结果",
+            "(item|code|lot|batch|print|scan|order|delivery|shipment|shipping|quality|qc|inspection|test)?(status|result)",
+            "(订单|单据|发货)?状态|(检测|检验|测试)?结果|(综合|总)?判定(结果)?",
             "(liefer|versand|auftrags|beleg|chargen|pruf)status|zustand|(pruf)?ergebnis",
             "(statut|etat)((de|dela)?(commande|livraison))?|resultat",
             "estado(del?(pedido|envio))?|estatus|resultado"),
@@ -407,7 +407,13 @@ public enum ColumnHeaderDictionary implements Predicate<String> {
             "lieferanten(nr|nummer)",
             "(code|no?|numero)(de|du)?fournisseur",
             "(codigo|no?|numero)(de|del)?proveedor"),
-    STEP(CellValueKind.TEXT, "(business)?step", "步骤", "schritt", "etape", "paso"),
+    STEP(
+            CellValueKind.TEXT,
+            "(business|test|process)?step",
+            "(测试|检测|检验)?(步骤|工序)|(测试|检测|检验)项目",
+            "schritt",
+            "etape",
+            "paso"),
     CERTIFICATE(
             CellValueKind.TEXT, "certificate", "证书|质保书|合格证|材质证明书?|质量证明书?", "zertifikat", "certificat", "certificado");
 

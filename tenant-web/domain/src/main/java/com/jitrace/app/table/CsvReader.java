@@ -30,11 +30,14 @@ final class CsvReader {
             String sample = sample(text(bytes, charset));
             Reader text = text(bytes, charset);
             Matcher declared = DECLARED.matcher(sample);
-            if (declared.lookingAt()) {
+            boolean isDeclared = declared.lookingAt();
+            char separator = isDeclared ? declared.group(1).charAt(0) : separator(sample, kind);
+            if (isDeclared) {
                 text.skip(declared.end());
-                fill(grid, text, declared.group(1).charAt(0), Integer.MAX_VALUE);
-            } else {
-                fill(grid, text, separator(sample, kind), Integer.MAX_VALUE);
+            }
+            fill(grid, text, separator, Integer.MAX_VALUE);
+            if (separator == ';' && DecimalMark.hasPointWithTwoMeanings(sample)) {
+                grid.note(DecimalMark.SEMICOLONS);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("the bytes are in memory", e);

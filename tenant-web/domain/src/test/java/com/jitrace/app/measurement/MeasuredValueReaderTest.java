@@ -70,6 +70,7 @@ class MeasuredValueReaderTest {
             {ShoreA}|70 Shore A|70
             dB(A)|71 dB(A)|71
             1|17 pcs|17
+            个|17 pcs|17
             mg/kg|<0.05|<0.05
             mg/kg|＜ 50 µg/kg|<0.05
             MΩ|>= 2 GΩ|≥2000
@@ -128,6 +129,15 @@ class MeasuredValueReaderTest {
     }
 
     @Test
+    void aFieldThatIsTooCoarseGetsTheValueUnroundedAndRefusesIt() {
+        MeasuredQuantity wholeKilograms = MeasuredQuantity.withoutLimits("kg", 0);
+        assertThat(read(wholeKilograms, DecimalMark.POINT, MeasuredText.of("1500 g")))
+                .isEqualTo("1.5");
+        assertThat(read(wholeKilograms, DecimalMark.POINT, MeasuredText.of("1 lb")))
+                .isEqualTo("0.454");
+    }
+
+    @Test
     void roundingCarriesNoValueAcrossALimit() {
         MeasuredQuantity pressure = between("bar", BigDecimal.valueOf(16), null, 1);
         assertThat(read(pressure, DecimalMark.POINT, MeasuredText.of("232 psi")))
@@ -151,6 +161,7 @@ class MeasuredValueReaderTest {
             p;Unit;n|170;psig;|UNIT_UNKNOWN;none
             p;n;Qty;Unit|17;3000;5;kg|17;3000
             p;n;Unit|17;3000;pcs|17;3000
+            p (%);n|17;3000|UNIT_OF_OTHER_KIND;3000
             """)
     void aUnitCountsInTheHeaderAndInAColumnOfItsOwn(String headers, String cells, String expected) {
         List<String> header = List.of(headers.split(";", -1));

@@ -36,7 +36,8 @@ public class RouteKindRegistry {
                 in,
                 IntegrationRouteField.choice("act", ImportableMovementKind.allWritten()),
                 ON_FAULT,
-                IntegrationRouteField.optional("ignore", Input.LINE));
+                IntegrationRouteField.optional("ignore", Input.LINE),
+                IntegrationRouteField.optional("step", Input.LINE));
         addOwn(
                 "tables-out",
                 Work.TABLES_OUT,

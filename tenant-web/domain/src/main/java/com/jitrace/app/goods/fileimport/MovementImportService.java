@@ -43,15 +43,10 @@ public class MovementImportService {
 
     /** @param zone of the times that name none */
     public ImportResult read(String act, byte[] bytes, ZoneId zone) {
-        return read(act, bytes, Optional.of(zone), List.of());
-    }
-
-    /** @param ignored the headers of columns to leave out */
-    public ImportResult read(String act, byte[] bytes, Optional<ZoneId> zone, List<String> ignored) {
         return read(
-                MovementImporter.options(act, zone),
+                MovementImporter.options(act, Optional.of(zone)),
                 bytes,
-                new NamedColumnChoices(List.of(), ignored, List.of(), List.of()));
+                new NamedColumnChoices(List.of(), List.of(), List.of(), List.of()));
     }
 
     public ImportResult read(ImportOptions options, byte[] bytes, NamedColumnChoices choices) {

@@ -26,12 +26,15 @@ import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.MappedTable;
+import com.jitrace.app.table.MeasurementUnitsRow;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.table.VoidedRowMark;
 import com.jitrace.app.text.DateTimeInput;
+import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
@@ -49,6 +52,10 @@ public class MovementImporter implements Importer {
     /** The option with a written {@link ImportableMovementKind}. */
     public static final String ACT = "act";
 
+    /** The option with the name or label of the business step of rows that name none. */
+    public static final String STEP = "step";
+
+    private static final int STEP_HASH_DIGITS = 16;
     private static final String ZONE = "zone";
     private static final Pattern BATCH_REF = Pattern.compile("[0-9A-Z]{5}");
 
@@ -124,7 +131,15 @@ public class MovementImporter implements Importer {
 
     @Override
     public Optional<String> recordedOnceAs(ImportOptions options) {
-        return Optional.of(options.text(ACT));
+        // one list of codes can serve for several steps
+        String step = options.text(ACT).equals(ImportableMovementKind.STEP.written()) ? options.text(STEP) : "";
+        return Optional.of(options.text(ACT)
+                + (step.isEmpty()
+                        ? ""
+                        : "/"
+                                + Hash.over(step.getBytes(StandardCharsets.UTF_8))
+                                        .hex()
+                                        .substring(0, STEP_HASH_DIGITS)));
     }
 
     @Override
@@ -132,7 +147,8 @@ public class MovementImporter implements Importer {
         if (!allows(options)) {
             throw new UnreadableTableException("movements.no-act");
         }
-        ImportTable table = MovementColumns.KIND.read(bytes);
+        ImportTable sheet = MovementColumns.KIND.read(bytes);
+        ImportTable table = act(options) == ImportableMovementKind.STEP ? MeasurementUnitsRow.intoHeader(sheet) : sheet;
         List<FieldFault> broken = new MappedTable(table, fields(table, options), ColumnChoices.NONE).faults();
         if (!broken.isEmpty()) {
             throw new UnreadableTableException(broken.getFirst());
@@ -144,7 +160,7 @@ public class MovementImporter implements Importer {
     public List<ImportField> fields(ImportTable table, ImportOptions options) {
         return Stream.concat(
                         MovementColumns.of(act(options), table).stream(),
-                        PackValueColumns.of(table.header(), packStepService.packsForFiles(), act(options)).stream())
+                        PackValueColumns.of(table, packStepService.packsForFiles(), act(options)).stream())
                 .toList();
     }
 
@@ -158,10 +174,10 @@ public class MovementImporter implements Importer {
         OrganisationId self = unitOfWork.user().organisation();
         List<PackDescription> packs = packStepService.packsForFiles();
         List<MovementStep> read = PackValueColumns.withFiles(
-                PackValueColumns.withStepNames(
-                        new MovementImportCheck(check, unitOfWork.now(), issued(self), shipmentAddresseeFinder.of(self))
-                                .steps(),
-                        packs),
+                new StepValueReader(check, packs)
+                        .read(new MovementImportCheck(
+                                        check, unitOfWork.now(), issued(self), shipmentAddresseeFinder.of(self))
+                                .steps()),
                 check,
                 packs,
                 UploadedZip.of(

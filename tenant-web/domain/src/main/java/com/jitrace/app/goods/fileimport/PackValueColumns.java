@@ -3,110 +3,112 @@ package com.jitrace.app.goods.fileimport;
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.extension.PackField;
 import com.jitrace.app.extension.PackFieldSet;
+import com.jitrace.app.extension.PackFieldType;
 import com.jitrace.app.goods.media.UploadedZip;
 import com.jitrace.app.goods.movement.step.ImportableMovementKind;
-import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.movement.step.MovementStep;
+import com.jitrace.app.measurement.MeasuredColumns;
+import com.jitrace.app.measurement.MeasuredHeader;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
+import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
+import com.jitrace.app.table.ImportTable;
+import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.SpellingNormaliser;
-import com.jitrace.spi.Unit;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The columns of a file of movements that hold values for industry packs. Their headers are like {@code luxury.destination}.
+ * The columns of a file of movements that hold values for industry packs. Their headers are like {@code luxury.destination}, or the
+ * labels of a brand's own fields, and can have a unit.
  */
 final class PackValueColumns {
     private PackValueColumns() {}
 
     /** All that the act can have, so that a column with another header can be matched to one. */
-    static List<ImportField> of(List<String> header, List<PackDescription> packs, ImportableMovementKind act) {
-        Map<String, BilingualText> labels = new LinkedHashMap<>();
+    static List<ImportField> of(ImportTable table, List<PackDescription> packs, ImportableMovementKind act) {
+        Map<String, PackField> known = new LinkedHashMap<>();
         packs.stream()
                 .flatMap(pack -> ofSteps(pack, act))
                 .flatMap(set -> set.fields().stream())
-                .forEach(field -> labels.put(
-                        field.name(),
-                        BilingualText.by(language -> field.label(language.locale()) + " ("
-                                + field.pack().name().in(language) + ")")));
+                .forEach(field -> known.putIfAbsent(field.name(), field));
+        List<ImportField> fields = new ArrayList<>();
+        known.forEach((name, field) -> {
+            Predicate<String> labelled = header -> act == ImportableMovementKind.STEP
+                    && packs.stream().anyMatch(pack -> hasLabelIn(pack, name, header));
+            // "Pressure [bar]" goes before "Pressure (limit)"
+            fields.add(ImportField.of(
+                    name,
+                    BilingualText.by(language -> field.label(language.locale()) + " ("
+                            + field.pack().name().in(language) + ")"),
+                    List.of(
+                            header -> name(header).equals(name)
+                                    || name(MeasuredHeader.of(header).name()).equals(name),
+                            labelled.and(header -> MeasuredHeader.of(header).fits(field.unit())),
+                            labelled)));
+        });
         // a misspelt field of a pack counts, so that its rows are refused and its values not dropped
-        header.stream()
+        table.header().stream()
+                .filter(header ->
+                        !known.containsKey(name(MeasuredHeader.of(header).name())))
                 .map(PackValueColumns::name)
                 .filter(name -> packs.stream()
                         .anyMatch(pack ->
                                 pack.owns(name) && !has(Stream.of(pack.productFields(), pack.lotFields()), name)))
-                .forEach(name -> labels.putIfAbsent(name, new BilingualText(name, name)));
-        Map<String, String> byLabel = act == ImportableMovementKind.STEP ? fieldsByLabel(packs) : Map.of();
-        return labels.entrySet().stream()
-                .map(field -> ImportField.of(
-                        field.getKey(),
-                        field.getValue(),
-                        List.of(
-                                one -> name(one).equals(field.getKey()),
-                                one -> field.getKey().equals(byLabel.get(SpellingNormaliser.fold(one))))))
-                .toList();
+                .distinct()
+                .forEach(name -> fields.add(ImportField.of(
+                        name,
+                        new BilingualText(name, name),
+                        List.of(header -> name(header).equals(name)))));
+        fields.addAll(measured(new MappedTable(table, fields, ColumnChoices.NONE), known)
+                .unitFields(table.header()));
+        return fields;
     }
 
-    /** The names of the fields of the brands' own steps by their folded labels, alone and with their units. */
-    private static Map<String, String> fieldsByLabel(List<PackDescription> packs) {
-        return unique(packs.stream()
-                .filter(PackDescription::isOwn)
-                .flatMap(pack -> ofSteps(pack, ImportableMovementKind.STEP))
-                .flatMap(set -> set.fields().stream())
-                .flatMap(field -> Language.CONSOLE.stream()
-                        .map(language -> field.label(language.locale()))
-                        .flatMap(label -> Stream.of(
-                                label,
-                                label
-                                        + field.attribute()
-                                                .unit()
-                                                .map(Unit::symbol)
-                                                .orElse("")))
-                        .map(label -> Map.entry(label, field.name()))));
+    /** @param fields by the ids of their columns' fields */
+    static MeasuredColumns measured(MappedTable file, Map<String, PackField> fields) {
+        List<MeasuredColumns.Column> columns = new ArrayList<>();
+        fields.forEach((id, field) -> {
+            if (file.has(id) && field.type() == PackFieldType.NUMBER) {
+                String name = labels(field)
+                        .filter(label -> MeasuredHeader.names(file.header(id), label))
+                        .findFirst()
+                        .orElse(id);
+                columns.add(new MeasuredColumns.Column(file.column(id), name, field.unit()));
+            }
+        });
+        return MeasuredColumns.of(file, columns);
     }
 
-    /** The same steps, with the name of each of the brands' own steps in place of its label. */
-    static List<MovementStep> withStepNames(List<MovementStep> steps, List<PackDescription> packs) {
-        Map<String, String> byLabel = unique(packs.stream()
-                .filter(PackDescription::isOwn)
-                .flatMap(pack -> pack.businessSteps().stream()
-                        .flatMap(step -> Language.CONSOLE.stream()
-                                .map(language -> Map.entry(
-                                        pack.text(step.labelKey()).in(language), pack.qualified(step.id()))))));
-        return steps.stream()
-                .map(step -> step.action() instanceof MovementAction.PackStep(String typed, boolean failed)
-                        ? new MovementStep(
-                                step.row(),
-                                new MovementAction.PackStep(
-                                        byLabel.getOrDefault(SpellingNormaliser.fold(typed), typed), failed),
-                                step.goods(),
-                                step.where(),
-                                step.at(),
-                                step.values())
-                        : step)
-                .toList();
+    /** Labels of installed packs do not count, because words such as "Kind" occur in other programs' exports. */
+    static boolean hasLabel(PackField field, String header) {
+        return labels(field)
+                .anyMatch(label -> field.type() == PackFieldType.NUMBER
+                        ? MeasuredHeader.names(header, label) || header.equals(label + " " + field.unit())
+                        : ImportField.spelled(label).test(header));
     }
 
-    /** Folds the labels, and leaves out those that several names have. */
-    private static Map<String, String> unique(Stream<Map.Entry<String, String>> namesByLabel) {
-        Map<String, String> names = namesByLabel.collect(Collectors.toMap(
-                label -> SpellingNormaliser.fold(label.getKey()),
-                Map.Entry::getValue,
-                (one, other) -> one.equals(other) ? one : "",
-                HashMap::new));
-        names.entrySet()
-                .removeIf(label -> label.getKey().isEmpty() || label.getValue().isEmpty());
-        return names;
+    private static boolean hasLabelIn(PackDescription pack, String name, String header) {
+        return pack.isOwn()
+                && ofSteps(pack, ImportableMovementKind.STEP)
+                        .flatMap(set -> set.fields().stream())
+                        .anyMatch(field -> field.name().equals(name) && hasLabel(field, header));
+    }
+
+    private static Stream<String> labels(PackField field) {
+        return field.pack().isOwn()
+                ? Language.CONSOLE.stream().map(language -> field.label(language.locale()))
+                : Stream.empty();
     }
 
     private static String name(String header) {
@@ -159,7 +161,11 @@ final class PackValueColumns {
     /** Without the empty cells. */
     static Map<String, String> in(FieldRow row) {
         Map<String, String> values = row.values();
-        values.keySet().removeIf(field -> !field.contains("."));
+        values.keySet().removeIf(field -> !isValue(field));
         return values;
+    }
+
+    static boolean isValue(String field) {
+        return field.contains(".");
     }
 }

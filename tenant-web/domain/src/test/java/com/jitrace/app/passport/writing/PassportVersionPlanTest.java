@@ -49,7 +49,8 @@ class PassportVersionPlanTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                Map.of());
         return new DeclaredPassport(
                 pack,
                 new PassportType(

@@ -7,12 +7,14 @@ import com.jitrace.app.exchange.route.RouteDocumentResult;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.exchange.route.RouteReceiptService;
 import com.jitrace.app.goods.fileimport.MovementImportService;
+import com.jitrace.app.goods.fileimport.MovementImporter;
 import com.jitrace.app.organisation.importing.FileImportService;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.MappedTable;
+import com.jitrace.app.table.NamedColumnChoices;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -45,7 +47,11 @@ class RouteTableIntake {
         List<String> ignored = Stream.of(route.setting("ignore").split("[,，、]", -1))
                 .filter(header -> !header.isBlank())
                 .toList();
-        ImportResult read = movementImportService.read(route.setting("act"), file, siteService.zone(), ignored);
+        ImportResult read = movementImportService.read(
+                MovementImporter.options(route.setting("act"), siteService.zone())
+                        .with(MovementImporter.STEP, route.setting("step")),
+                file,
+                new NamedColumnChoices(List.of(), ignored, List.of(), List.of()));
         String staged =
                 read instanceof ImportResult.Preview preview ? preview.file().id() : "";
         return routeReceiptService.issue(

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.file;
 
 import com.jitrace.app.consumer.campaign.VoucherImporter;
+import com.jitrace.app.extension.PackStepService;
 import com.jitrace.app.goods.adoption.SerialImporter;
 import com.jitrace.app.goods.fileimport.MovementImporter;
 import com.jitrace.app.goods.media.UploadedZip;
@@ -33,6 +34,7 @@ import jakarta.inject.Named;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class ImportUploadBean {
+    private static final String STEP_SEPARATOR = ":";
     private static final String QUANTITY_FIELD = "quantity-";
 
     private @Nullable UploadedFormFile file;
@@ -83,10 +86,14 @@ public class ImportUploadBean {
     }
 
     public @Nullable String checkMovements() throws IOException {
+        String[] actAndStep = act.split(STEP_SEPARATOR, 2);
         Optional<ZoneId> known = zone.isBlank() ? siteService.zone() : DateTimeInput.zone(zone);
         return known.isEmpty() && !zone.isBlank()
                 ? consolePageContext.refuseAt("zone", consolePageContext.say("table.zone-unknown"))
-                : upload(MovementImporter.KIND, MovementImporter.options(act, known));
+                : upload(
+                        MovementImporter.KIND,
+                        MovementImporter.options(actAndStep[0], known)
+                                .with(MovementImporter.STEP, actAndStep.length > 1 ? actAndStep[1] : ""));
     }
 
     public @Nullable String checkLine() throws IOException {
@@ -185,10 +192,22 @@ public class ImportUploadBean {
         return act.equals("step") ? "table.field.step" : "subject." + act;
     }
 
-    public List<SelectItem> acts() {
-        return movementImporter.actsOf(unitOfWork).stream()
-                .map(one -> new SelectItem(one, consolePageContext.say(actKey(one))))
-                .toList();
+    /** Each business step is offered too, for a file that does not name it. */
+    public List<SelectItem> acts(List<PackStepService.OfferedStep> steps) {
+        List<SelectItem> acts = new ArrayList<>();
+        for (String one : movementImporter.actsOf(unitOfWork)) {
+            acts.add(new SelectItem(one, consolePageContext.say(actKey(one))));
+            if (one.equals("step")) {
+                steps.forEach(step -> acts.add(new SelectItem(
+                        one + STEP_SEPARATOR + step.name(),
+                        consolePageContext.say(
+                                "movements.step",
+                                step.label()
+                                        .orElseThrow()
+                                        .in(consolePageContext.text().language())))));
+            }
+        }
+        return acts;
     }
 
     public PlaceForm getPlace() {

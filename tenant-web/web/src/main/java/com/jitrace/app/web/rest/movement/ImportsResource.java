@@ -107,6 +107,10 @@ public class ImportsResource {
                     @QueryParam("zone")
                     @Nullable
                     String zone,
+            @Parameter(description = "With act=step: the name or label of the step, for rows that name none")
+                    @QueryParam("step")
+                    @Nullable
+                    String step,
             @BeanParam ImportArchiveParameter archive,
             @BeanParam ImportColumnParameters columns,
             byte[] file) {
@@ -116,7 +120,8 @@ public class ImportsResource {
                         .orElseThrow(() -> RequestValidation.refuse(
                                 "FIELD_FORM", Texts.in(Language.ENGLISH).say("table.zone-unknown"))));
         ImportResult outcome = movementImportService.read(
-                archive.in(MovementImporter.options(Optional.ofNullable(act).orElse(""), known)),
+                archive.in(MovementImporter.options(Optional.ofNullable(act).orElse(""), known)
+                        .with(MovementImporter.STEP, Optional.ofNullable(step).orElse(""))),
                 file,
                 columns.choices());
         return outcome instanceof ImportResult.Preview run
