@@ -92,6 +92,25 @@ class InnerPartFinder {
                 .findFirst();
     }
 
+    /**
+     * A part that is in the item itself now, as the item's brand reads its label. A workshop never held that part, so it cannot look up a guessable
+     * serial; this finds no other item by one.
+     */
+    Optional<IssuedItem> findBuiltIn(IssuedItem item, String scanned) {
+        return read(item.brand(), scanned)
+                .map(LabelledPart::item)
+                .filter(part -> part.brand().equals(item.brand())
+                        && !databases
+                                .readOnly(
+                                        item.brand(),
+                                        () -> partQueries.inside(
+                                                part.ref(),
+                                                new ItemStateRun.Span(part.index(), part.index()),
+                                                item.ref(),
+                                                item.index()))
+                                .isEmpty());
+    }
+
     private boolean isInside(Original original, LabelledPart part, List<ReplacementPartRepository.ServicePart> swaps) {
         IssuedItem item = part.item();
         return swaps.reversed().stream()

@@ -40,7 +40,8 @@ class WorkshopReplacementService {
     }
 
     PartSwapRecorder.Outcome replace(ServiceBookService.OpenBook book, String oldPart, String newPart) {
-        Optional<IssuedItem> out = own(book, oldPart);
+        Optional<IssuedItem> out =
+                own(book, oldPart).or(() -> innerParts.findBuiltIn(book.item().issued(), oldPart));
         Optional<IssuedItem> in = own(book, newPart);
         Optional<InnerPartFinder.InnerPart> inner =
                 out.isPresent() ? Optional.empty() : innerParts.find(book.item(), oldPart);

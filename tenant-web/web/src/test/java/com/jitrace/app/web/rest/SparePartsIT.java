@@ -83,6 +83,41 @@ class SparePartsIT {
         assertThat(faults).containsExactly("repair.pending");
     }
 
+    @Test
+    void aPartWithItsSuppliersSerialIsSwappedAndNoOtherSerialIsFound() {
+        TestFoundry foundry = TestFoundry.listed(BRAND, true, "PIECE");
+        String serial = "BMS" + pumps.ref();
+        foundry.enter(serial + "5,H1,12,", serial + "6,H1,12,", serial + "7,H1,12,");
+        TestGate gate = TestGate.open(BRAND, foundry.part());
+        Stream.of("5", "6", "7").forEach(end -> TestGate.assertDecision(gate.scan(serial + end), "ACCEPT"));
+        TestApplication.running().settle();
+        Batch packs = BRAND.released(BRAND.product("Pack"), 1);
+        Body line = Body.of("part", foundry.part()).and("quantity", 1).and("tracing", "PIECE");
+        BRAND.admin
+                .post("assemblies/bills/" + packs.product(), Body.of("lines", List.of(line)))
+                .expect(201);
+        BRAND.admin.record("assemblies", Body.of("item", packs.code(0)).and("parts", List.of(serial + "5")));
+        BRAND.admin.record("sales", packs.all().in(TestPartner.REGION));
+        workshop.holds(Body.codes(serial + "6"));
+        Body swap = Body.of("code", packs.code(0)).and("newPart", serial + "6");
+
+        assertThat(Stream.of("7", "8")
+                        .flatMap(end -> workshop
+                                .distributor
+                                .post("service-entries/replacements", swap.and("oldPart", serial + end))
+                                .faults()
+                                .stream()))
+                .as("a serial in the brand's stock reads like one that does not exist")
+                .containsExactly("repair.old-unknown", "repair.old-unknown");
+        workshop.distributor
+                .post("service-entries/replacements", swap.and("oldPart", serial + "5"))
+                .expect(200);
+        TestApplication.running().settle();
+
+        assertThat(BRAND.admin.get("trace/affected?of=" + serial + "6").text()).contains(packs.ref() + "/0");
+        assertThat(BRAND.admin.get("trace/affected?of=" + serial + "5").text()).doesNotContain(packs.ref() + "/0");
+    }
+
     private Reply replace(int out, int in) {
         return workshop.distributor.post(
                 "service-entries/replacements",
