@@ -136,7 +136,7 @@ public class SupplyShipment {
         return id;
     }
 
-    String getParty() {
+    public String getParty() {
         return party;
     }
 
@@ -174,7 +174,7 @@ public class SupplyShipment {
         return new PlaceInput(region, city);
     }
 
-    DespatchAdvice advice() {
+    public DespatchAdvice advice() {
         return DespatchAdvice.ofOrders(
                 orderNumbers.lines().toList(), getDespatchNumber().orElse(""));
     }

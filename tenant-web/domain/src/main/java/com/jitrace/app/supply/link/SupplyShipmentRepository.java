@@ -118,6 +118,11 @@ public interface SupplyShipmentRepository {
         return lines(Sql.of("stand_in_ref IN (?)", refs));
     }
 
+    /** The lines with items of one of the sender's own batches, oldest first. */
+    default List<SupplyLine> ofBatch(String ref) {
+        return lines(Sql.of("ref = ?", ref));
+    }
+
     default List<SupplyLine> toUnlink() {
         return lines(Sql.of("to_unlink"));
     }

@@ -19,7 +19,11 @@ public record SupplierRatingFigures(
      * @param blocked in the works, but held or recalled
      */
     public record Whereabouts(
-            long onTheWay, long atGate, long usable, long blocked, long builtIn, long scrapped, long sentBack) {}
+            long onTheWay, long atGate, long usable, long blocked, long builtIn, long scrapped, long sentBack) {
+        long all() {
+            return onTheWay + atGate + usable + blocked + builtIn + scrapped + sentBack;
+        }
+    }
 
     /**
      * What was found.
@@ -27,8 +31,9 @@ public record SupplierRatingFigures(
      * @param judged pieces that a gate accepted or refused
      * @param refusals pieces by the first reason against them; not those that came in afterwards
      * @param recalled pieces that came in and are recalled now
+     * @param held pieces that are held and not recalled, also if they are built in or scrapped
      */
-    public record Quality(long judged, List<Refused> refusals, long recalled) {
+    public record Quality(long judged, List<Refused> refusals, long recalled, long held) {
         public long refused() {
             return refusals.stream().mapToLong(Refused::pieces).sum();
         }
@@ -47,7 +52,8 @@ public record SupplierRatingFigures(
                 .sum();
     }
 
-    /** 0 to 100: the mean of the share of judged pieces that are neither refused nor recalled and the share of due pieces that came in time; empty without both. */
+    /** 0 to 100: the mean of the share of judged pieces that are neither refused nor recalled and the share of due pieces that came in time, reduced by the
+     * share of all pieces that are held. Empty if there is none of the three. */
     public Optional<Integer> score() {
         List<PartOrder> due = orders.stream()
                 .filter(order -> order.state() == PartOrder.State.LATE || order.state() == PartOrder.State.DELIVERED)
@@ -61,6 +67,12 @@ public record SupplierRatingFigures(
                     * due.stream().mapToLong(PartOrder::inTime).sum()
                     / due.stream().mapToLong(PartOrder::pieces).sum());
         }
-        return shares.stream().reduce(Double::sum).map(sum -> (int) (sum / shares.size()));
+        if (shares.isEmpty() && quality.held() == 0) {
+            return Optional.empty();
+        }
+        double mean = shares.stream().mapToDouble(Double::doubleValue).average().orElse(100);
+        // a factor, so that a hold lowers the score also where no gate has judged the pieces
+        long all = Math.max(1, Math.max(pieces.all(), quality.held()));
+        return Optional.of((int) (mean * (all - quality.held()) / all));
     }
 }

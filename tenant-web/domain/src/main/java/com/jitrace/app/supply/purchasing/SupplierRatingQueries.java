@@ -55,8 +55,11 @@ public class SupplierRatingQueries {
         }
     }
 
-    /** @param recalled the indices by batch */
-    private record Blocked(long held, Map<String, BitSet> recalled, long inStock) {
+    /**
+     * @param heldAndNotRecalled with the scrapped ones, because scrapping a faulty lot does not excuse it
+     * @param recalled the indices by batch
+     */
+    private record Blocked(long held, long heldAndNotRecalled, Map<String, BitSet> recalled, long inStock) {
         long recalledPieces() {
             return recalled.values().stream().mapToLong(BitSet::cardinality).sum();
         }
@@ -187,12 +190,18 @@ public class SupplierRatingQueries {
 
     private Blocked blocked(BlockedPartFinder marks, Supply supply, String brand) {
         long held = 0;
+        long heldAndNotRecalled = 0;
         Map<String, BitSet> recalled = new TreeMap<>();
         long inStock = 0;
         for (String ref : supply.refs()) {
             for (ItemStateRun run :
                     marks.mayConcern(supply.product(), ref) ? readModelQueries.runs(ref) : List.<ItemStateRun>of()) {
                 ItemState state = run.state();
+                if (!Set.of(ItemState.ISSUED, ItemState.CANCELLED).contains(state.status())) {
+                    BitSet pieces = (BitSet) marks.held(ref, run).clone();
+                    pieces.andNot(marks.recalled(supply.product(), ref, run));
+                    heldAndNotRecalled += pieces.cardinality();
+                }
                 if (!Set.of(ItemState.ISSUED, ItemState.CANCELLED, ItemState.DESTROYED)
                         .contains(state.status())) {
                     held += marks.held(ref, run).cardinality();
@@ -208,7 +217,7 @@ public class SupplierRatingQueries {
             }
             session.clear();
         }
-        return new Blocked(held, recalled, inStock);
+        return new Blocked(held, heldAndNotRecalled, recalled, inStock);
     }
 
     private SupplierRatingFigures.Whereabouts whereabouts(Supply supply, String brand, Blocked blocked) {
@@ -251,7 +260,8 @@ public class SupplierRatingQueries {
                         .toList(),
                 blocked.recalled().entrySet().stream()
                         .mapToLong(batch -> accepted(batch.getKey(), batch.getValue()))
-                        .sum());
+                        .sum(),
+                blocked.heldAndNotRecalled());
     }
 
     /** How many of these pieces of a batch came in. */

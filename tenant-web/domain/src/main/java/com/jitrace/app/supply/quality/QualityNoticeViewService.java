@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.supply.trace.FaultImpactSummary;
+import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.supply.trace.TraceService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -28,7 +29,12 @@ public class QualityNoticeViewService {
     public record Told(String manufacturer, long toldAt) {}
 
     public record View(
-            QualityNotice notice, QualityNoticeGoods goods, List<NoticeHandlingStep> steps, List<Told> told) {}
+            QualityNotice notice, QualityNoticeGoods goods, List<NoticeHandlingStep> steps, List<Told> told) {
+        /** Its goods as the start of a trace. */
+        public TraceOrigin origin() {
+            return goods.origin(notice.about());
+        }
+    }
 
     private record Rows(
             QualityNotice notice,
@@ -104,7 +110,7 @@ public class QualityNoticeViewService {
 
     /** Where the goods of a notice are built in now, in numbers, as far as this organisation may see it. */
     public FaultImpactSummary reach(View view) {
-        return traceService.readReach(view.goods().origin(view.notice().about()));
+        return traceService.readReach(view.origin());
     }
 
     /** The number of those that this organisation can still handle. */

@@ -28,8 +28,20 @@ import java.util.TreeMap;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
 public class AffectedItemListService {
     private static final int ITEMS_PER_QUERY_MAX = 10_000;
-    private static final List<String> HEADER =
-            List.of("item", "batch", "number", "gtin", "product", "lot", "status", "holder", "on_the_way_to", "region");
+    private static final List<String> HEADER = List.of(
+            "item",
+            "batch",
+            "number",
+            "gtin",
+            "product",
+            "lot",
+            "status",
+            "holder",
+            "on_the_way_to",
+            "region",
+            "customer",
+            "order",
+            "despatch");
 
     /** Reads its rows while it is written. */
     @FunctionalInterface
@@ -44,6 +56,7 @@ public class AffectedItemListService {
     private final ProductCatalogue productCatalogue;
     private final PartyNameLookup partyNameLookup;
     private final LotRepository lotRepository;
+    private final ProductDeliveryFinder productDeliveryFinder;
 
     @Inject
     AffectedItemListService(
@@ -53,7 +66,9 @@ public class AffectedItemListService {
             CodeLookup codeLookup,
             ProductCatalogue productCatalogue,
             PartyNameLookup partyNameLookup,
-            LotRepository lotRepository) {
+            LotRepository lotRepository,
+            ProductDeliveryFinder productDeliveryFinder) {
+        this.productDeliveryFinder = productDeliveryFinder;
         this.unitOfWork = unitOfWork;
         this.whereUsedFinder = whereUsedFinder;
         this.readModelQueries = readModelQueries;
@@ -88,11 +103,13 @@ public class AffectedItemListService {
                 .name();
         Map<String, String> names = new HashMap<>(Map.of("", ""));
         for (int from = items.nextSetBit(0); from >= 0; from = items.nextSetBit(from + ITEMS_PER_QUERY_MAX)) {
+            Map<Integer, ProductDelivery> deliveries = deliveries(batch.ref(), items, from);
             for (ItemStateRun run : visibleRuns(batch.ref(), from, from + ITEMS_PER_QUERY_MAX - 1)) {
                 ItemState state = run.state();
                 for (int index = items.nextSetBit(run.first());
                         index >= 0 && index <= run.last();
                         index = items.nextSetBit(index + 1)) {
+                    ProductDelivery delivery = deliveries.getOrDefault(index, ProductDelivery.NONE);
                     out.write(CsvLineWriter.of(List.of(
                             batch.ref() + "/" + index,
                             batch.ref(),
@@ -103,10 +120,24 @@ public class AffectedItemListService {
                             state.status(),
                             names.computeIfAbsent(state.custodian(), partyNameLookup::of),
                             names.computeIfAbsent(state.addressee(), partyNameLookup::of),
-                            state.status().equals(ItemState.SOLD) ? state.region() : state.place())));
+                            state.status().equals(ItemState.SOLD) ? state.region() : state.place(),
+                            delivery.customer(),
+                            delivery.order(),
+                            delivery.despatch())));
                 }
             }
         }
+    }
+
+    /** By index, for the items of one query. */
+    private Map<Integer, ProductDelivery> deliveries(String ref, BitSet items, int from) {
+        BitSet some = items.get(0, from + ITEMS_PER_QUERY_MAX);
+        some.clear(0, from);
+        Map<Integer, ProductDelivery> byIndex = new HashMap<>();
+        productDeliveryFinder
+                .find(ref, some)
+                .forEach(group -> group.items().stream().forEach(index -> byIndex.put(index, group.delivery())));
+        return byIndex;
     }
 
     private List<ItemStateRun> visibleRuns(String ref, int first, int last) {

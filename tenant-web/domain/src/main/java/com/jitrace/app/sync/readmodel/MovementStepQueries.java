@@ -3,6 +3,7 @@ package com.jitrace.app.sync.readmodel;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -140,5 +141,32 @@ public class MovementStepQueries {
                 .setParameter("first", items.first())
                 .setParameter("last", items.last())
                 .list();
+    }
+
+    /**
+     * A step by which items left an organisation, or by which that was undone.
+     *
+     * @param toParty "" if the items came back, or their shipment was taken back
+     * @param happenedAt milliseconds since 1970
+     */
+    public record Departure(int firstIndex, int lastIndex, String toParty, String entry, long happenedAt) {}
+
+    /** The departures of these items, and of others near them, from the organisation that has these parties; newest first. */
+    public List<Departure> departures(String ref, BitSet items, List<String> parties) {
+        return Sql.of(
+                        """
+                SELECT first_index, last_index, IF(act = 'ship', to_party, '') AS to_party, entry,
+                  IF(captured_at > 0, captured_at, block_time) AS happened_at
+                FROM rm_event WHERE ref = ? AND act IN ('ship', 'receive', 'correct') AND first_index < ? AND ? AND author IN (?)
+                  AND (act = 'receive' OR act = 'ship' AND to_party NOT IN (?)
+                    OR act = 'correct' AND prior_addressee <> '' AND prior_custodian IN (?))
+                ORDER BY leaf_index DESC, part""",
+                        ref,
+                        items.length(),
+                        PartQueries.mayOverlap("first_index", "last_index", items),
+                        parties,
+                        parties,
+                        parties)
+                .list(session, Departure.class);
     }
 }

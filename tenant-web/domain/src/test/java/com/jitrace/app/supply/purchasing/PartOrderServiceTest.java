@@ -101,7 +101,9 @@ class PartOrderServiceTest {
         SupplierRatingFigures figures = works.as(Role.AUDITOR, SupplierRatingQueries.class, SupplierRatingQueries::all)
                 .getFirst();
         assertThat(figures.pieces()).isEqualTo(new SupplierRatingFigures.Whereabouts(5, 1, 3, 1, 0, 0, 0));
-        assertThat(figures.score()).as("80 for quality, 50 for time").contains(65);
+        assertThat(figures.score())
+                .as("80 for quality, 50 for time, less two held pieces in ten")
+                .contains(52);
         assertThat(works.supplier(SupplierRatingQueries.class, SupplierRatingQueries::newlyStopped)
                         .getFirst()
                         .held())

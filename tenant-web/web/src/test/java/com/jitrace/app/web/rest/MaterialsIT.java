@@ -85,7 +85,7 @@ class MaterialsIT {
                         sold -> assertThat(sold)
                                 .startsWith(bikes.ref() + "/0,")
                                 .contains(bikes.gtin(), "Bike", ",sold,")
-                                .endsWith("DE-HH")
+                                .contains(",DE-HH,")
                                 .doesNotContain(bikes.code(0)),
                         stocked -> assertThat(stocked)
                                 .startsWith(bikes.ref() + "/2,")

@@ -106,8 +106,8 @@ public class TraceResource {
     @Path("affected")
     @Produces({"text/csv", "application/json"})
     @Operation(operationId = "downloadAffectedItems", summary = "Download the items that contain it", description = """
-            The file has product, lot, status, holder and region, but no codes. Its column `item` counts from 0, and \
-            `number` from 1.\
+            The file has product, lot, status, holder, region, customer, order and despatch, but no codes. Its \
+            column `item` counts from 0, and `number` from 1.\
             """)
     @APIResponse(
             responseCode = "200",
