@@ -37,6 +37,7 @@
   <filter-mapping>
     <filter-name>secret-link</filter-name>
     <url-pattern>/console/*</url-pattern><url-pattern>/report/*</url-pattern><url-pattern>/supplier-sheet/*</url-pattern>
+    <url-pattern>/supplier-claim/*</url-pattern>
   </filter-mapping>
   <filter-mapping>
     <filter-name>projection</filter-name>

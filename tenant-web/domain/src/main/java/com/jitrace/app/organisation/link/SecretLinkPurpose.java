@@ -14,6 +14,7 @@ public enum SecretLinkPurpose {
     DRIVER("/m/#drive/", Duration.ofDays(30)),
     /** Its uses are limited, because each may put files into the manufacturer's storage. */
     SUPPLIER_UPLOAD("/supplier-sheet/#", Duration.ofDays(180), 50),
+    CLAIM_ANSWER("/supplier-claim/#", Duration.ofDays(365), 1),
     /** Has no page of its own: its holder enters it on a passport's page. */
     PASSPORT_KEY("", Duration.ofDays(3650)),
     /** Its page is below the address of the reported code. */
@@ -50,7 +51,7 @@ public enum SecretLinkPurpose {
     /** A link may have been used or withdrawn after the backup, so a restore ends it, unless that cannot bring an access back. */
     boolean endsWithRestore() {
         return switch (this) {
-            case INVITATION, PASSWORD, MAIL_ADDRESS, CODE_DOWNLOAD, DRIVER, SUPPLIER_UPLOAD -> true;
+            case INVITATION, PASSWORD, MAIL_ADDRESS, CODE_DOWNLOAD, DRIVER, SUPPLIER_UPLOAD, CLAIM_ANSWER -> true;
             // nobody can withdraw it or make another, and the consumer needs it to erase the report
             case PROBLEM_REPORT -> false;
             // the same, and its handler ends it once the brand has an account

@@ -1,6 +1,5 @@
 package com.jitrace.app.supply.purchasing;
 
-import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.link.SecretLink;
 import com.jitrace.app.organisation.link.SecretLinkHandler;
 import com.jitrace.app.organisation.link.SecretLinkPurpose;
@@ -13,16 +12,16 @@ import java.util.Optional;
 @Dependent
 class SupplierUploadLinkHandler implements SecretLinkHandler<SupplierUploadLinkService.OpenLink> {
 
-    private final PartOrderLinkUserContext partOrderLinkUserContext;
+    private final SupplierLinkUserContext supplierLinkUserContext;
     private final PartOrderService partOrderService;
     private final SupplierSheetAllotmentFinder supplierSheetAllotmentFinder;
 
     @Inject
     SupplierUploadLinkHandler(
-            PartOrderLinkUserContext partOrderLinkUserContext,
+            SupplierLinkUserContext supplierLinkUserContext,
             PartOrderService partOrderService,
             SupplierSheetAllotmentFinder supplierSheetAllotmentFinder) {
-        this.partOrderLinkUserContext = partOrderLinkUserContext;
+        this.supplierLinkUserContext = supplierLinkUserContext;
         this.partOrderService = partOrderService;
         this.supplierSheetAllotmentFinder = supplierSheetAllotmentFinder;
     }
@@ -34,13 +33,11 @@ class SupplierUploadLinkHandler implements SecretLinkHandler<SupplierUploadLinkS
 
     @Override
     public Optional<SupplierUploadLinkService.OpenLink> open(SecretLink link) {
-        if (!partOrderLinkUserContext.mayStillMakeLinks(AccessGrantor.of(link))) {
-            return Optional.empty();
-        }
+
         String[] names = link.subject().split("-", 3);
         PartOrder.Key key = new PartOrder.Key(names[0], names[1], names[2]);
-        return partOrderLinkUserContext
-                .actAsGrantor(link.accountId())
+        return supplierLinkUserContext
+                .actAsGrantor(link)
                 .flatMap(customer -> partOrderService
                         .findOpen(key)
                         .flatMap(order -> supplierSheetAllotmentFinder

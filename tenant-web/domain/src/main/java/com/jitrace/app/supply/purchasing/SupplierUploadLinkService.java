@@ -13,8 +13,6 @@ import com.jitrace.app.supply.registration.SupplierSheetTarget;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Gives out and opens the links with which a supplier without an account sends sheets for one order. A link ends with its order, with the
@@ -23,9 +21,6 @@ import java.util.regex.Pattern;
 @ApplicationScoped
 public class SupplierUploadLinkService {
     public static final String PATH = "/supplier-sheet/";
-
-    /** The manufacturer's party, and the secret. */
-    private static final Pattern TOKEN = Pattern.compile("([0-9a-f]{32})[\\w-]{43}");
 
     /** @param path is not stored, so it can be shown only now */
     public record NewLink(SecretText path, long expires) {}
@@ -37,7 +32,7 @@ public class SupplierUploadLinkService {
 
     private final PartOrderService partOrderService;
     private final SupplierSheetAllotmentFinder supplierSheetAllotmentFinder;
-    private final PartOrderLinkUserContext partOrderLinkUserContext;
+    private final SupplierLinkUserContext supplierLinkUserContext;
     private final SecretLinkService secretLinkService;
     private final SupplierUploadLinkHandler supplierUploadLinkHandler;
 
@@ -46,14 +41,14 @@ public class SupplierUploadLinkService {
             UnitOfWork unitOfWork,
             PartOrderService partOrderService,
             SupplierSheetAllotmentFinder supplierSheetAllotmentFinder,
-            PartOrderLinkUserContext partOrderLinkUserContext,
+            SupplierLinkUserContext supplierLinkUserContext,
             SecretLinkService secretLinkService,
             SupplierUploadLinkHandler supplierUploadLinkHandler) {
         this.unitOfWork = unitOfWork;
 
         this.partOrderService = partOrderService;
         this.supplierSheetAllotmentFinder = supplierSheetAllotmentFinder;
-        this.partOrderLinkUserContext = partOrderLinkUserContext;
+        this.supplierLinkUserContext = supplierLinkUserContext;
 
         this.secretLinkService = secretLinkService;
         this.supplierUploadLinkHandler = supplierUploadLinkHandler;
@@ -68,11 +63,8 @@ public class SupplierUploadLinkService {
                         .find(key.party(), key.product())
                         .isPresent())
                 .map(order -> {
-                    NewSecretLink wanted = partOrderLinkUserContext
-                            .grantor()
-                            .newLink(
-                                    SecretLinkPurpose.SUPPLIER_UPLOAD, SupplierUploadLinkHandler.subjectOf(order.key()))
-                            .withSecretPrefix(partOrderLinkUserContext.brandParty());
+                    NewSecretLink wanted = supplierLinkUserContext.newLink(
+                            SecretLinkPurpose.SUPPLIER_UPLOAD, SupplierUploadLinkHandler.subjectOf(order.key()));
                     SecretLinkService.IssuedLink link =
                             unitOfWork.inTransaction(() -> secretLinkService.replace(wanted));
                     return new NewLink(new SecretText(link.address()), link.expiresAt());
@@ -81,12 +73,7 @@ public class SupplierUploadLinkService {
 
     /** Empty for a link that is unknown or has ended. Otherwise the rest of this request works for the link's manufacturer. */
     public Optional<OpenLink> open(String token) {
-        Matcher parts = TOKEN.matcher(token);
-        return parts.matches()
-                ? partOrderLinkUserContext
-                        .brand(parts.group(1))
-                        .flatMap(brand -> secretLinkService.openAt(brand, token, supplierUploadLinkHandler))
-                : Optional.empty();
+        return supplierLinkUserContext.open(token, supplierUploadLinkHandler);
     }
 
     /** False if the link has had all its uploads. */

@@ -76,7 +76,8 @@ class HolderWarningListener implements DomainEventListener {
                 warnOfNotice(brand, event.as(QualityNoticeReceivedEvent.class).notice(), event);
             case QualityNoticeChangedEvent.TYPE ->
                 Optional.of(event.as(QualityNoticeChangedEvent.class))
-                        .filter(one -> one.change() == QualityNoticeChangedEvent.Change.WRITTEN)
+                        .filter(one -> one.change() == QualityNoticeChangedEvent.Change.WRITTEN
+                                || one.change() == QualityNoticeChangedEvent.Change.WIDENED)
                         .ifPresent(one -> warnOfNotice(brand, one.notice(), event));
             case PartHoldChangedEvent.TYPE -> tellOfHold(brand, event.as(PartHoldChangedEvent.class), event);
             case "entry.lift" ->

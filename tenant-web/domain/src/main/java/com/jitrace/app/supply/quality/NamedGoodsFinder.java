@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.quality;
 
+import com.jitrace.app.goods.lot.LotNameLookup;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.link.SupplyShipmentRepository;
@@ -38,6 +39,8 @@ class NamedGoodsFinder {
     private final SupplyShipmentRepository supplyShipmentRepository;
     private final PartRepository partRepository;
     private final QualityNoticeGoodsQueries qualityNoticeGoodsQueries;
+    private final LotNameLookup lotNameLookup;
+    private final SupplierLotQueries supplierLotQueries;
 
     @Inject
     NamedGoodsFinder(
@@ -46,7 +49,11 @@ class NamedGoodsFinder {
             ReadModelQueries readModelQueries,
             SupplyShipmentRepository supplyShipmentRepository,
             PartRepository partRepository,
-            QualityNoticeGoodsQueries qualityNoticeGoodsQueries) {
+            QualityNoticeGoodsQueries qualityNoticeGoodsQueries,
+            LotNameLookup lotNameLookup,
+            SupplierLotQueries supplierLotQueries) {
+        this.supplierLotQueries = supplierLotQueries;
+        this.lotNameLookup = lotNameLookup;
         this.databases = databases;
         this.traceService = traceService;
         this.readModelQueries = readModelQueries;
@@ -83,6 +90,18 @@ class NamedGoodsFinder {
                     makers.isEmpty() ? !goods.isNothing() : !goods.items().isEmpty();
             return known ? new Found(goods) : new Nothing();
         });
+    }
+
+    /** What people read for goods that were found by this text. A lot that was chosen from a list arrives as its id or reference. */
+    String title(OrganisationId self, String typed, QualityNoticeGoods goods) {
+        Optional<String> name = typed.startsWith("lot:")
+                ? databases.readOnly(self, () -> supplierLotQueries.of(goods.pieces())).stream()
+                        .findFirst()
+                        .map(SupplierLot::title)
+                : typed.equals(goods.lot()) ? lotNameLookup.find(self, typed) : Optional.empty();
+        return name.map(whole ->
+                        whole.substring(0, Math.min(whole.length(), QualityNoticeService.ABOUT_CHARACTERS_MAX)))
+                .orElse(typed);
     }
 
     /**

@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.persistence.EpochDayConverter;
 import com.jitrace.app.organisation.persistence.EpochMillisConverter;
 import com.jitrace.app.supply.trace.TraceOrigin;
 import jakarta.persistence.Convert;
+import jakarta.persistence.Embedded;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
@@ -12,7 +13,6 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.List;
 import java.util.stream.Collectors;
 import org.hibernate.annotations.DynamicUpdate;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,7 @@ public class QualityClaim {
 
     private String noticeId;
     private String partyId;
-    private String items;
+    private String items = "";
 
     @Enumerated(EnumType.STRING)
     private QualityClaimView.State state;
@@ -50,6 +50,16 @@ public class QualityClaim {
     @Convert(converter = EpochMillisConverter.class)
     private Instant changedAt;
 
+    private String lots = "";
+
+    @Embedded
+    private CorrectiveMeasures measures = CorrectiveMeasures.NONE;
+
+    @Enumerated(EnumType.STRING)
+    private QualityClaimView.Via answeredVia = QualityClaimView.Via.ACCOUNT;
+
+    private int corrections;
+
     @SuppressWarnings("NullAway.Init")
     protected QualityClaim() {}
 
@@ -58,26 +68,54 @@ public class QualityClaim {
             String id,
             String noticeId,
             String partyId,
-            List<TraceOrigin.Stretch> share,
+            QualityClaimShareFinder.Share share,
             LocalDate dueDay,
             String sentBy,
             Instant now) {
         this.id = id;
         this.noticeId = noticeId;
         this.partyId = partyId;
-        this.items = share.stream().map(TraceOrigin.Stretch::name).collect(Collectors.joining(", "));
+
         this.state = QualityClaimView.State.SENT;
         this.dueDay = dueDay;
         this.sentBy = sentBy;
         this.sentAt = now;
         this.changedAt = now;
+        cover(share);
     }
 
-    void answer(boolean accepted, String words, String byName, Instant now) {
-        state = accepted ? QualityClaimView.State.ACCEPTED : QualityClaimView.State.DECLINED;
-        answer = words;
+    void cover(QualityClaimShareFinder.Share share) {
+        items = TraceOrigin.of(share.items()).items().stream()
+                .map(TraceOrigin.Stretch::name)
+                .collect(Collectors.joining(", "));
+        lots = share.lots();
+    }
+
+    boolean awaitsAnswer() {
+        return state == QualityClaimView.State.SENT || state == QualityClaimView.State.READ;
+    }
+
+    /** A supplier's own answer is final. One that the manufacturer entered can be corrected by either side. */
+    boolean isAnswerable() {
+        return awaitsAnswer() || answeredVia == QualityClaimView.Via.ENTERED;
+    }
+
+    void answer(QualityClaimAnswer given, String byName, QualityClaimView.Via via, Instant now) {
+        corrections += awaitsAnswer() ? 0 : 1;
+        state = given.accepted() ? QualityClaimView.State.ACCEPTED : QualityClaimView.State.DECLINED;
+        answer = given.words();
+        measures = given.measures();
+        answeredVia = via;
         answeredByName = byName;
         changedAt = now;
+    }
+
+    String getPartyId() {
+        return partyId;
+    }
+
+    int getCorrections() {
+        return corrections;
     }
 
     String getNoticeId() {

@@ -3,15 +3,18 @@ package com.jitrace.app.supply.quality;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.SupplierManufacturerAccessService;
-import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.app.sync.readmodel.PartOriginQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Reads and writes the table {@code quality_claim} in the open database. */
@@ -24,9 +27,11 @@ class QualityClaimRepository {
         WHERE ? ORDER BY c.sent_at DESC, c.id LIMIT ?""";
 
     private final Session session;
+    private final ComplaintRepository complaintRepository;
 
     @Inject
-    QualityClaimRepository(Session session) {
+    QualityClaimRepository(Session session, ComplaintRepository complaintRepository) {
+        this.complaintRepository = complaintRepository;
         this.session = session;
     }
 
@@ -35,31 +40,47 @@ class QualityClaimRepository {
     }
 
     private List<QualityClaimView> list(Sql partnerName, Sql wanted, int rowsMax) {
-        return Sql.of(
-                        ROWS,
-                        partnerName,
-                        BatchLotAndProductQueries.productOf(Sql.of("LEFT(c.items, 5)")),
+        Sql rows = Sql.of(
+                ROWS, partnerName, BatchLotAndProductQueries.productOf(Sql.of("LEFT(c.items, 5)")), wanted, rowsMax);
+        List<String> notices = Sql.of(
+                        "SELECT c.notice_id FROM quality_claim c WHERE ? ORDER BY c.sent_at DESC, c.id LIMIT ?",
                         wanted,
                         rowsMax)
-                .list(session, row -> {
-                    QualityClaimView.State last = QualityClaimView.State.valueOf(row.getString("state"));
-                    return new QualityClaimView(
-                            row.getString("id"),
-                            row.getString("partner"),
-                            row.getString("part"),
-                            row.getString("items"),
-                            new DefectAndRemedyText(
-                                    row.getString("words"),
-                                    row.getString("remedy"),
-                                    FaultSeverity.valueOf(row.getString("severity"))),
-                            LocalDate.ofEpochDay(row.getInt("due_day")),
-                            row.getBoolean("settled") ? QualityClaimView.State.SETTLED : last,
-                            new QualityClaimView.Reply(
-                                    last,
-                                    row.getString("answer"),
-                                    row.getString("answered_by_name"),
-                                    row.getLong("changed_at")));
-                });
+                .texts(session);
+        Map<String, List<QualityNoticeFile>> files =
+                complaintRepository.files(notices).stream().collect(Collectors.groupingBy(QualityNoticeFile::noticeId));
+        return rows.list(session, row -> view(row, files.getOrDefault(row.getString("notice_id"), List.of())));
+    }
+
+    private static QualityClaimView view(ResultSet row, List<QualityNoticeFile> filesOfNotice) throws SQLException {
+        String id = row.getString("id");
+        QualityClaimView.State last = QualityClaimView.State.valueOf(row.getString("state"));
+        return new QualityClaimView(
+                id,
+                row.getString("party_id"),
+                row.getString("partner"),
+                row.getString("part"),
+                row.getString("items"),
+                row.getString("lots"),
+                new DefectAndRemedyText(
+                        row.getString("words"),
+                        row.getString("remedy"),
+                        FaultSeverity.valueOf(row.getString("severity"))),
+                LocalDate.ofEpochDay(row.getInt("due_day")),
+                row.getBoolean("settled") ? QualityClaimView.State.SETTLED : last,
+                new QualityClaimView.Reply(
+                        last,
+                        row.getString("answer"),
+                        new CorrectiveMeasures(
+                                row.getString("containment"),
+                                row.getString("root_cause"),
+                                row.getString("corrective_action"),
+                                row.getString("verification"),
+                                row.getString("prevention")),
+                        row.getString("answered_by_name"),
+                        QualityClaimView.Via.valueOf(row.getString("answered_via")),
+                        row.getLong("changed_at")),
+                filesOfNotice.stream().filter(file -> file.isVisibleIn(id)).toList());
     }
 
     List<QualityClaimView> ofSupplier(SupplierManufacturerAccessService.Customer customer, int rowsMax) {
@@ -79,23 +100,36 @@ class QualityClaimRepository {
         return list(Sql.of("?", customer.name()), own(customer, id));
     }
 
-    /** Locks the claim and its notice; empty once it is answered or the notice is closed. */
-    Optional<QualityClaim> lockAnswerable(SupplierManufacturerAccessService.Customer customer, String id) {
-        return Sql.of(
-                        "SELECT c.id FROM quality_claim c JOIN quality_notice n ON n.id = c.notice_id"
-                                + " WHERE ? AND c.state IN ('SENT', 'READ') AND n.state <> 'CLOSED' FOR UPDATE",
-                        own(customer, id))
-                .first(session, row -> row.getString("id"))
-                .flatMap(found -> RowLocks.lock(session, QualityClaim.class, found));
+    /** As the manufacturer sees it. */
+    Optional<QualityClaimView> find(String id) {
+        return list(Sql.of("s.name"), Sql.of("c.id = ?", Sql.ascii(id))).stream()
+                .findFirst();
     }
 
-    List<String> unclaimedMakers(List<TraceOrigin.Stretch> items, String noticeId) {
+    /** Locks the claim after its notice, as every change of a notice does; empty once that is closed. */
+    Optional<QualityClaim> lockOpen(String id) {
+        return Sql.of("SELECT notice_id FROM quality_claim WHERE id = ?", Sql.ascii(id)).texts(session).stream()
+                .findFirst()
+                .flatMap(notice -> RowLocks.lock(session, QualityNotice.class, notice))
+                .filter(QualityNotice::isOpen)
+                .flatMap(notice -> RowLocks.lock(session, QualityClaim.class, id));
+    }
+
+    /** Those of a locked notice. */
+    List<QualityClaim> lockAll(String notice) {
+        return Sql.of("SELECT id FROM quality_claim WHERE notice_id = ? ORDER BY id FOR UPDATE", notice)
+                .texts(session)
+                .stream()
+                .flatMap(id -> RowLocks.lock(session, QualityClaim.class, id).stream())
+                .toList();
+    }
+
+    /** The partners that have commissioned items of these batches on the chain. */
+    List<String> signingMakers(Set<String> refs) {
         return Sql.of(
-                        "SELECT DISTINCT author FROM (?) making WHERE ref IN (?) AND act = 'commission' AND author IN (SELECT party_id FROM partner)"
-                                + " AND author NOT IN (SELECT party_id FROM quality_claim WHERE notice_id = ?)",
+                        "SELECT DISTINCT author FROM (?) making WHERE ref IN (?) AND act = 'commission' AND author IN (SELECT party_id FROM partner)",
                         PartOriginQueries.makingSteps(),
-                        items.stream().map(TraceOrigin.Stretch::ref).toList(),
-                        noticeId)
+                        refs)
                 .texts(session);
     }
 

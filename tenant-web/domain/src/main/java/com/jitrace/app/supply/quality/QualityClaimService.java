@@ -1,11 +1,12 @@
 package com.jitrace.app.supply.quality;
 
+import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.trace.TraceOrigin;
-import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -13,9 +14,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Sends a manufacturer's quality notice to the suppliers that made the goods. Both sides read the same row, so they see the same state. */
@@ -37,22 +36,31 @@ public class QualityClaimService {
     public record Standing(String supplier, QualityClaimView.State state) {}
 
     private final UnitOfWork unitOfWork;
-    private final ReadModelQueries readModelQueries;
     private final EventPublisher eventPublisher;
     private final Clock clock;
     private final QualityClaimRepository qualityClaimRepository;
     private final QualityNoticeRepository qualityNoticeRepository;
+    private final QualityClaimShareFinder qualityClaimShareFinder;
+    private final QualityClaimAnswerWriter qualityClaimAnswerWriter;
+    private final OrganisationDirectory organisationDirectory;
+    private final AccountService accountService;
 
     @Inject
     QualityClaimService(
             UnitOfWork unitOfWork,
-            ReadModelQueries readModelQueries,
             EventPublisher eventPublisher,
             Clock clock,
             QualityClaimRepository qualityClaimRepository,
-            QualityNoticeRepository qualityNoticeRepository) {
+            QualityNoticeRepository qualityNoticeRepository,
+            QualityClaimShareFinder qualityClaimShareFinder,
+            QualityClaimAnswerWriter qualityClaimAnswerWriter,
+            OrganisationDirectory organisationDirectory,
+            AccountService accountService) {
+        this.accountService = accountService;
+        this.organisationDirectory = organisationDirectory;
+        this.qualityClaimAnswerWriter = qualityClaimAnswerWriter;
+        this.qualityClaimShareFinder = qualityClaimShareFinder;
         this.unitOfWork = unitOfWork;
-        this.readModelQueries = readModelQueries;
         this.eventPublisher = eventPublisher;
         this.clock = clock;
         this.qualityClaimRepository = qualityClaimRepository;
@@ -65,35 +73,72 @@ public class QualityClaimService {
             return Outcome.DAYS;
         }
         LocalDate due = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC).plusDays(answerDays);
-        Optional<Map<String, String>> sent = unitOfWork.inTransaction(() -> qualityNoticeRepository
+        return unitOfWork.inTransaction(() -> qualityNoticeRepository
                 .handled(notice)
-                .filter(found -> found.isOpen() && found.fromParty().isEmpty())
-                .map(found -> keep(found, due)));
-
-        return sent.map(claims -> claims.isEmpty() ? Outcome.NO_SUPPLIER : Outcome.SENT)
-                .orElse(Outcome.NOT_OPEN);
+                .filter(QualityClaimService::isSendable)
+                .map(found -> keep(found, due))
+                .orElse(Outcome.NOT_OPEN));
     }
 
-    /** Returns the ids of the new claims by the supplier's party. */
-    private Map<String, String> keep(QualityNotice notice, LocalDate due) {
-        QualityNoticeGoods goods = qualityNoticeRepository.goods(notice);
-        Map<String, String> claims = new TreeMap<>();
-        List<String> makers = qualityClaimRepository.unclaimedMakers(goods.items(), notice.id());
-        for (String party : makers) {
-            List<TraceOrigin.Stretch> share = goods.within(goods.items().stream()
-                            .flatMap(some -> readModelQueries.handled(some.ref(), some.span(), Set.of(party)).stream()
-                                    .map(span -> new TraceOrigin.Stretch(some.ref(), span)))
-                            .toList())
-                    .items();
-            if (!share.isEmpty()) {
-                String id = unitOfWork.newId();
-                qualityClaimRepository.add(new QualityClaim(
-                        id, notice.id(), party, share, due, unitOfWork.user().accountId(), clock.instant()));
-                eventPublisher.publish(new QualityClaimSentEvent(id, notice.id(), party, due.toString()));
-                claims.put(party, id);
-            }
-        }
-        return claims;
+    private static boolean isSendable(QualityNotice notice) {
+        return notice.isOpen() && notice.fromParty().isEmpty();
+    }
+
+    private Outcome keep(QualityNotice notice, LocalDate due) {
+        Map<String, QualityClaimShareFinder.Share> shares = unclaimed(notice);
+        shares.forEach((party, share) -> {
+            String id = unitOfWork.newId();
+            qualityClaimRepository.add(new QualityClaim(
+                    id, notice.id(), party, share, due, unitOfWork.user().accountId(), clock.instant()));
+            eventPublisher.publish(new QualityClaimSentEvent(id, notice.id(), party, due.toString()));
+        });
+        return shares.isEmpty() ? Outcome.NO_SUPPLIER : Outcome.SENT;
+    }
+
+    private Map<String, QualityClaimShareFinder.Share> unclaimed(QualityNotice notice) {
+        Map<String, QualityClaimShareFinder.Share> shares =
+                qualityClaimShareFinder.find(qualityNoticeRepository.pieces(notice));
+        qualityClaimRepository.ofNotice(notice.id()).forEach(claim -> shares.remove(claim.party()));
+        return shares;
+    }
+
+    /** Whether {@link #send} would reach a supplier. */
+    public boolean canSend(String notice) {
+        return unitOfWork.readOnly(() -> qualityNoticeRepository
+                .find(notice)
+                .filter(found -> isSendable(found) && !unclaimed(found).isEmpty())
+                .isPresent());
+    }
+
+    /** False for a supplier that has no account, and so learns of its claim only from the manufacturer's people. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+    public boolean isNotified(QualityClaimView claim) {
+        return organisationDirectory
+                .partyById(claim.party())
+                .filter(party -> !accountService
+                        .having(party.organisation(), Set.of(Role.SUPPLIER, Role.BRAND_ADMIN, Role.DISTRIBUTOR))
+                        .isEmpty())
+                .isPresent();
+    }
+
+    public boolean areAllNotified(String notice) {
+        return of(notice).stream().allMatch(this::isNotified);
+    }
+
+    /** Stores an answer that the supplier gave outside JiTrace. It is marked as entered, and the supplier's own answer replaces it. */
+    public QualityClaimAnswer.Outcome enterAnswer(String notice, String id, QualityClaimAnswer answer) {
+        SignedInUser who = unitOfWork.user();
+        return of(notice).stream()
+                .filter(claim -> claim.id().equals(id) && claim.isAnswerable())
+                .findFirst()
+                .map(claim -> qualityClaimAnswerWriter.write(
+                        who.organisation(),
+                        id,
+                        answer,
+                        new QualityClaimAnswerWriter.Author(
+                                claim.partner(), who.displayName(), QualityClaimView.Via.ENTERED),
+                        () -> true))
+                .orElse(QualityClaimAnswer.Outcome.NOT_OPEN);
     }
 
     /** Where a notice stands with each supplier. */

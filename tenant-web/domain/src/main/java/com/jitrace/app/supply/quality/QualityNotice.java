@@ -100,6 +100,12 @@ public class QualityNotice {
         return lot;
     }
 
+    /** Goods were added, so from now on it covers a list of items and no lot as a whole. */
+    void widen() {
+        expect(isOpen());
+        lot = "";
+    }
+
     public DefectAndRemedyText finding() {
         return new DefectAndRemedyText(words, remedy, severity);
     }

@@ -18,6 +18,8 @@ public record QualityNoticeChangedEvent(String id, String notice, String about, 
 
     public enum Change {
         WRITTEN,
+        /** A person has added goods to it. */
+        WIDENED,
         /** A person has warned the customers, or given them the all-clear. */
         CUSTOMERS_TOLD,
         /** The supplier has sent other words. */

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.quality;
 
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import java.util.ArrayList;
@@ -52,6 +53,10 @@ public record QualityNoticeGoods(String lot, List<TraceOrigin.Stretch> items) {
     /** The number of items. */
     public long count() {
         return items.stream().mapToLong(TraceOrigin.Stretch::count).sum();
+    }
+
+    ItemSet pieces() {
+        return origin("").pieces();
     }
 
     /** The goods as the start of a trace. */

@@ -90,7 +90,7 @@ public class QualityNoticeHandlingService {
                 : List.of(PartHold.Target.ofLot(goods.lot()));
     }
 
-    private static String reason(QualityNotice notice) {
+    static String reason(QualityNotice notice) {
         String reason = notice.about() + ": " + notice.finding().words();
         return reason.length() <= PartHoldService.REASON_CHARACTERS_MAX
                 ? reason

@@ -1,6 +1,5 @@
 package com.jitrace.app.supply.quality;
 
-import com.jitrace.app.goods.lot.LotNameLookup;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -45,18 +44,15 @@ public class QualityNoticeService {
     private final NamedGoodsFinder named;
     private final EventPublisher eventPublisher;
     private final QualityNoticeRepository qualityNoticeRepository;
-    private final LotNameLookup lotNameLookup;
 
     @Inject
     QualityNoticeService(
-            LotNameLookup lotNameLookup,
             UnitOfWork unitOfWork,
             OrganisationDirectory organisationDirectory,
             CodeBatchIssuerRepository codeBatchIssuerRepository,
             NamedGoodsFinder named,
             EventPublisher eventPublisher,
             QualityNoticeRepository qualityNoticeRepository) {
-        this.lotNameLookup = lotNameLookup;
         this.unitOfWork = unitOfWork;
         this.organisationDirectory = organisationDirectory;
         this.codeBatchIssuerRepository = codeBatchIssuerRepository;
@@ -103,13 +99,7 @@ public class QualityNoticeService {
         if (!customers.isEmpty() && shares.isEmpty()) {
             return new NotGiven("quality.unknown", "");
         }
-        // a lot that was chosen from several arrives as its id
-        String title = about.equals(found.goods().lot())
-                ? lotNameLookup
-                        .find(who.organisation(), about)
-                        .map(name -> name.substring(0, Math.min(name.length(), ABOUT_CHARACTERS_MAX)))
-                        .orElse(about)
-                : about;
+        String title = named.title(who.organisation(), about, found.goods());
         String id = unitOfWork.inDatabaseOf(who.organisation(), () -> {
             QualityNotice notice = new QualityNotice(
                     unitOfWork.newId(), title, found.goods().lot(), finding, who.displayName(), unitOfWork.now());

@@ -43,6 +43,11 @@ class QualityNotifications {
                         sent -> new NotificationRecipients.AtSupplier(sent.supplier())
                                 .get("quality.claimed", sent.due(), "/console/claim.xhtml?id=" + sent.claim()))
                 .on(
+                        ComplaintAssignedEvent.TYPE,
+                        ComplaintAssignedEvent.class,
+                        assigned -> NotificationRecipients.person(assigned.owner())
+                                .get("quality.assigned", assigned.about(), page(assigned.notice())))
+                .on(
                         ClaimAnsweredEvent.TYPE,
                         ClaimAnsweredEvent.class,
                         answer -> NotificationRecipients.person(answer.sentBy())

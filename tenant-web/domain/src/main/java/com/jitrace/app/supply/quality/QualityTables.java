@@ -16,7 +16,10 @@ class QualityTables implements TableOwner {
     public List<DatabaseTable> tables() {
         return List.of(
                 DatabaseTable.ofOrganisation("quality_claim").exported(),
+                DatabaseTable.ofOrganisation("quality_complaint").exported(),
                 DatabaseTable.ofOrganisation("quality_notice").exported(),
+                DatabaseTable.ofOrganisation("quality_notice_addition").exported(),
+                DatabaseTable.ofOrganisation("quality_notice_file").exported(),
                 DatabaseTable.ofOrganisation("quality_notice_item").exported(),
                 DatabaseTable.ofOrganisation("quality_notice_step").exported(),
                 DatabaseTable.ofOrganisation("quality_notice_telling").exported());

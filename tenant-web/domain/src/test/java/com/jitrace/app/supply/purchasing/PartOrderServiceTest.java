@@ -20,8 +20,10 @@ import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.gate.SamplingPlan;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.purchasing.PartOrderService.Outcome;
+import com.jitrace.app.supply.quality.CorrectiveMeasures;
 import com.jitrace.app.supply.quality.DefectAndRemedyText;
 import com.jitrace.app.supply.quality.FaultSeverity;
+import com.jitrace.app.supply.quality.QualityClaimAnswer;
 import com.jitrace.app.supply.quality.QualityClaimAnswerService;
 import com.jitrace.app.supply.quality.QualityClaimService;
 import com.jitrace.app.supply.quality.QualityClaimView;
@@ -36,6 +38,7 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -164,7 +167,7 @@ class PartOrderServiceTest {
             QualityClaimAnswerService claims = works.application.the(QualityClaimAnswerService.class);
             PartOrderService orders = works.application.the(PartOrderService.class);
             assertThat(claims.read(id)).isEmpty();
-            assertThat(claims.answer(id, false, "not ours")).isEqualTo(QualityClaimAnswerService.Outcome.NOT_OPEN);
+            assertThat(claims.answer(id, answer(false, "not ours"))).isEqualTo(QualityClaimAnswer.Outcome.NOT_OPEN);
             assertThat(orders.promise(key("E"), today)).isEqualTo(Outcome.NOT_OPEN);
             assertThat(List.of(
                             claims.all(),
@@ -179,8 +182,8 @@ class PartOrderServiceTest {
                         .items())
                 .isEqualTo(works.ref + "/0-8");
         assertThat(claim(notice).state()).isEqualTo(QualityClaimView.State.READ);
-        works.supplier(QualityClaimAnswerService.class, it -> it.answer(id, true, "a worn mould"));
-        works.supplier(QualityClaimAnswerService.class, it -> it.answer(id, false, "on second thought"));
+        works.supplier(QualityClaimAnswerService.class, it -> it.answer(id, answer(true, "a worn mould")));
+        works.supplier(QualityClaimAnswerService.class, it -> it.answer(id, answer(false, "on second thought")));
         assertThat(claim(notice).state()).isEqualTo(QualityClaimView.State.ACCEPTED);
         assertThat(works.admin(QualityClaimService.class, QualityClaimService::standings)
                         .get(notice))
@@ -240,5 +243,9 @@ class PartOrderServiceTest {
         assertThat(works.admin(PartOrderService.class, PartOrderService::placed))
                 .singleElement()
                 .matches(order -> !order.isOpen());
+    }
+
+    private static QualityClaimAnswer answer(boolean accepted, String words) {
+        return new QualityClaimAnswer(accepted, words, CorrectiveMeasures.NONE, Optional.empty());
     }
 }

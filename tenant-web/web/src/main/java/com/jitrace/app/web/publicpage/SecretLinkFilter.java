@@ -27,7 +27,7 @@ public class SecretLinkFilter implements Filter {
 
     private static final String REPORT = "/report/(?:01/[^?]+/21|c)/[^/?]+";
     private static final Pattern PAGE =
-            Pattern.compile("(?:/console/(?:join|password|application)\\.xhtml|/supplier-sheet/|" + REPORT
+            Pattern.compile("(?:/console/(?:join|password|application)\\.xhtml|/supplier-(?:sheet|claim)/|" + REPORT
                     + "/(?:status|evidence\\.pdf))\\?.*|/console/mail\\.xhtml\\?confirm=address.*");
     /** Links that earlier releases sent have their secret in the query or the path. */
     private static final Pattern SENT_EARLIER = Pattern.compile(

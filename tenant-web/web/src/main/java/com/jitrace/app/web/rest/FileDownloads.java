@@ -1,6 +1,7 @@
 package com.jitrace.app.web.rest;
 
 import com.jitrace.app.organisation.job.JobService;
+import com.jitrace.app.supply.part.PartFileService;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
 import java.nio.file.Files;
@@ -13,6 +14,17 @@ public final class FileDownloads {
     public static Response of(String name, String type, byte[] content) {
         return Response.ok(content, type)
                 .header("Content-Disposition", "attachment; filename=\"" + name + "\"")
+                .header("Cache-Control", "no-store")
+                .build();
+    }
+
+    /** A stored document or picture. */
+    public static Response of(PartFileService.Shown shown) {
+        long bytes = shown.file().bytes();
+        StreamingOutput content = out -> shown.content().write(0, bytes - 1, out);
+        return Response.ok(content, shown.file().kind().mediaType())
+                .header("Content-Length", bytes)
+                .header("Content-Disposition", "attachment; filename=\"" + shown.fileName() + "\"")
                 .header("Cache-Control", "no-store")
                 .build();
     }

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.security;
 
 import com.jitrace.app.supply.purchasing.SupplierUploadLinkService;
+import com.jitrace.app.supply.quality.QualityClaimLinkService;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +35,7 @@ final class MethodRule implements HttpRequestGuard {
                         || path.startsWith("/passport/")
                         || path.startsWith("/voucher/")
                         || path.startsWith(SupplierUploadLinkService.PATH)
+                        || path.startsWith(QualityClaimLinkService.PATH)
                         || path.startsWith("/h/")
                 ? READ_AND_POST
                 : READ;

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.security;
 
 import com.jitrace.app.supply.purchasing.SupplierUploadLinkService;
+import com.jitrace.app.supply.quality.QualityClaimLinkService;
 import com.jitrace.app.web.security.operation.RequestBodySizeLimit;
 import com.jitrace.app.web.security.operation.RestOperation;
 import com.jitrace.app.web.security.operation.RestOperations;
@@ -68,7 +69,10 @@ final class RequestBodySizeRule implements HttpRequestGuard {
             return EpcisPaths.bodyBytesMax(path);
         }
         boolean upload = asked.contentType().startsWith("multipart/");
-        if (upload && (WITH_LARGE_FILES.contains(path) || path.startsWith(SupplierUploadLinkService.PATH))) {
+        if (upload
+                && (WITH_LARGE_FILES.contains(path)
+                        || path.startsWith(SupplierUploadLinkService.PATH)
+                        || path.startsWith(QualityClaimLinkService.PATH))) {
             return MEDIA_FORM_BYTES_MAX;
         }
         if (upload && path.startsWith("/report/")) {

@@ -87,6 +87,7 @@ final class TestSite {
         web.addFilter(application.the(SupportAccessFilter.class), "/api/*", requests);
         web.addFilter(application.the(SecurityFilter.class), "/*", requests);
         web.addFilter(application.the(SecretLinkFilter.class), "/supplier-sheet/*", requests);
+        web.addFilter(application.the(SecretLinkFilter.class), "/supplier-claim/*", requests);
         web.addFilter(application.the(SecretLinkFilter.class), "/report/*", requests);
         web.addFilter(application.the(ReadModelCatchUpFilter.class), "/api/*", requests);
         web.addFilter(application.the(ReadModelCatchUpFilter.class), "/epcis/*", requests);

@@ -16,6 +16,7 @@ import com.jitrace.app.web.publicpage.MediaServlet;
 import com.jitrace.app.web.publicpage.PassportLinks;
 import com.jitrace.app.web.publicpage.PassportServlet;
 import com.jitrace.app.web.publicpage.SecretLinkFilter;
+import com.jitrace.app.web.publicpage.SupplierClaimServlet;
 import com.jitrace.app.web.publicpage.SupplierSheetServlet;
 import com.jitrace.app.web.publicpage.ThirdPartyCodeLookup;
 import com.jitrace.app.web.publicpage.script.LanguageFileServlet;
@@ -61,6 +62,7 @@ public final class WebBeans implements Extension {
             LanguageFileServlet.class,
             PassportServlet.class,
             SupplierSheetServlet.class,
+            SupplierClaimServlet.class,
             LegalServlet.class,
             MediaServlet.class,
             Gs1ResolverDescriptionServlet.class,
@@ -124,6 +126,7 @@ public final class WebBeans implements Extension {
             "console.layout.PostRecordingWarnings",
             "console.layout.SubmissionList",
             "console.manufacturer.PartFilesBean",
+            "console.quality.ComplaintTodoSource",
             "console.quality.RecallList");
 
     /** The demo's three tiers, and what they are made with. */

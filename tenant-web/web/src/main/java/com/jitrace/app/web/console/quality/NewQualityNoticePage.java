@@ -3,6 +3,8 @@ package com.jitrace.app.web.console.quality;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.supply.quality.ComplaintAssignment;
+import com.jitrace.app.supply.quality.ComplaintService;
 import com.jitrace.app.supply.quality.DefectAndRemedyText;
 import com.jitrace.app.supply.quality.FaultSeverity;
 import com.jitrace.app.supply.quality.QualityClaimService;
@@ -11,6 +13,7 @@ import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Creates quality notices. */
@@ -24,16 +27,20 @@ public class NewQualityNoticePage {
 
     private boolean sent = true;
     private @Nullable String of;
+    private String customer = "";
     private String words = "";
     private String remedy = "";
     private String severity = "";
+    private final ComplaintService complaintService;
 
     @Inject
     NewQualityNoticePage(
             QualityNoticeService qualityNoticeService,
             CurrentUser user,
             ConsolePageContext consolePageContext,
-            QualityClaimService qualityClaimService) {
+            QualityClaimService qualityClaimService,
+            ComplaintService complaintService) {
+        this.complaintService = complaintService;
         this.qualityNoticeService = qualityNoticeService;
         this.user = user;
         this.consolePageContext = consolePageContext;
@@ -63,16 +70,25 @@ public class NewQualityNoticePage {
                     DefectAndRemedyText.WORDS_CHARACTERS_MAX,
                     DefectAndRemedyText.REMEDY_CHARACTERS_MAX));
         }
+        if (customer.length() > ComplaintAssignment.CUSTOMER_CHARACTERS_MAX) {
+            return consolePageContext.refuse(consolePageContext.say("quality.assign.length"));
+        }
         QualityNoticeService.Outcome outcome = qualityNoticeService.give(getOf(), finding);
         if (outcome instanceof QualityNoticeService.NotGiven not) {
             return consolePageContext.refuse(consolePageContext.say(not.code(), not.argument()));
         }
         QualityNoticeService.Given given = (QualityNoticeService.Given) outcome;
+        if (!customer.isBlank() && !isSupplier()) {
+            complaintService.assign(given.id(), customer, "", "", Optional.empty());
+        }
         boolean told = sent
                 && !isSupplier()
                 && qualityClaimService.send(given.id(), QualityClaimService.USUAL_ANSWER_DAYS)
                         == QualityClaimService.Outcome.SENT;
-        return consolePageContext.go("quality", told ? "quality.done-sent" : "quality.done", given.items());
+        String done = !told
+                ? "quality.done"
+                : qualityClaimService.areAllNotified(given.id()) ? "quality.done-sent" : "quality.done-silent";
+        return consolePageContext.go("quality", done, given.items());
     }
 
     /** A trace names the goods in its link. */
@@ -82,6 +98,14 @@ public class NewQualityNoticePage {
 
     public void setOf(@Nullable String of) {
         this.of = of == null ? "" : of;
+    }
+
+    public String getCustomer() {
+        return customer;
+    }
+
+    public void setCustomer(@Nullable String customer) {
+        this.customer = customer == null ? "" : customer;
     }
 
     public String getWords() {

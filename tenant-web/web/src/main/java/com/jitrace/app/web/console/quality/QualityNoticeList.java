@@ -2,6 +2,8 @@ package com.jitrace.app.web.console.quality;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.quality.ComplaintAssignment;
+import com.jitrace.app.supply.quality.ComplaintService;
 import com.jitrace.app.supply.quality.QualityClaimService;
 import com.jitrace.app.supply.quality.QualityNotice;
 import com.jitrace.app.supply.quality.QualityNoticeViewService;
@@ -25,6 +27,7 @@ public class QualityNoticeList {
     private final CurrentUser user;
     private final ConsolePageContext consolePageContext;
     private @Nullable List<Row> rows;
+    private final ComplaintService complaintService;
 
     @Inject
     QualityNoticeList(
@@ -32,7 +35,9 @@ public class QualityNoticeList {
             QualityClaimService qualityClaimService,
             DisplayNameLookup displayNameLookup,
             CurrentUser user,
-            ConsolePageContext consolePageContext) {
+            ConsolePageContext consolePageContext,
+            ComplaintService complaintService) {
+        this.complaintService = complaintService;
         this.qualityNoticeViewService = qualityNoticeViewService;
         this.qualityClaimService = qualityClaimService;
         this.displayNameLookup = displayNameLookup;
@@ -41,22 +46,40 @@ public class QualityNoticeList {
     }
 
     public record Row(
-            String id, String about, String severity, String from, String when, String state, List<String> answers) {}
+            String id,
+            String about,
+            String severity,
+            String from,
+            String when,
+            String state,
+            ComplaintAssignment assignment,
+            List<String> answers) {}
 
     public List<Row> rows() {
         if (rows == null) {
+            List<QualityNotice> notices = qualityNoticeViewService.all();
             Map<String, List<QualityClaimService.Standing>> standings =
-                    Stream.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR).anyMatch(user.required()::has)
-                            ? qualityClaimService.standings()
-                            : Map.of();
-            rows = qualityNoticeViewService.all().stream()
-                    .map(notice -> row(notice, standings.getOrDefault(notice.id(), List.of())))
+                    isOfBrand() ? qualityClaimService.standings() : Map.of();
+            Map<String, ComplaintAssignment> assignments = isOfBrand()
+                    ? complaintService.listAssignments(
+                            notices.stream().map(QualityNotice::id).toList())
+                    : Map.of();
+            rows = notices.stream()
+                    .map(notice -> row(
+                            notice,
+                            assignments.getOrDefault(notice.id(), ComplaintAssignment.NONE),
+                            standings.getOrDefault(notice.id(), List.of())))
                     .toList();
         }
         return rows;
     }
 
-    private Row row(QualityNotice notice, List<QualityClaimService.Standing> standings) {
+    public boolean isOfBrand() {
+        return Stream.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR).anyMatch(user.required()::has);
+    }
+
+    private Row row(
+            QualityNotice notice, ComplaintAssignment assignment, List<QualityClaimService.Standing> standings) {
         return new Row(
                 notice.id(),
                 notice.about(),
@@ -64,6 +87,7 @@ public class QualityNoticeList {
                 notice.fromParty().isEmpty() ? notice.writtenByName() : displayNameLookup.party(notice.fromParty()),
                 consolePageContext.minute(notice.enteredAt()),
                 consolePageContext.say(QualityNoticePage.stateKey(notice, qualityNoticeViewService.readRecall(notice))),
+                assignment,
                 standings.stream()
                         .map(one -> one.supplier() + ": " + consolePageContext.say("quality.claim." + one.state()))
                         .toList());

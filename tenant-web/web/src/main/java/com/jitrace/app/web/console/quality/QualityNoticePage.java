@@ -169,7 +169,7 @@ public class QualityNoticePage {
     }
 
     /** Whether the user may hold goods and send claims. */
-    boolean isStaff() {
+    public boolean isStaff() {
         return isAdmin() || user.required().has(Role.BRAND_USER);
     }
 

@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.part.PartFileService;
+import com.jitrace.app.web.rest.FileDownloads;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.catalogue.MediaResource;
 import com.jitrace.app.web.security.operation.RequestBodySizeLimit;
@@ -18,7 +19,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.StreamingOutput;
 import java.io.InputStream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -61,7 +61,7 @@ public class PartFilesResource {
             description = "The file",
             content = {@Content(mediaType = "application/pdf"), @Content(mediaType = "image/jpeg")})
     public Response find(@PathParam("sha256") String hash) {
-        return answer(partFileService.find(hash).orElseThrow(RequestValidation::notFound));
+        return FileDownloads.of(partFileService.find(hash).orElseThrow(RequestValidation::notFound));
     }
 
     @GET
@@ -75,15 +75,7 @@ public class PartFilesResource {
     @APIResponse(responseCode = "200", description = "The file", content = @Content(mediaType = "application/pdf"))
     public Response drawing(
             @PathParam("party") String party, @PathParam("product") String product, @PathParam("sha256") String hash) {
-        return answer(partFileService.findDrawing(party, product, hash).orElseThrow(RequestValidation::notFound));
-    }
-
-    private static Response answer(PartFileService.Shown shown) {
-        StreamingOutput body = out -> shown.content().write(0, shown.file().bytes() - 1, out);
-        return Response.ok(body, shown.file().kind().mediaType())
-                .header("Content-Length", shown.file().bytes())
-                .header("Content-Disposition", "attachment; filename=\"" + shown.fileName() + "\"")
-                .header("Cache-Control", "no-store")
-                .build();
+        return FileDownloads.of(
+                partFileService.findDrawing(party, product, hash).orElseThrow(RequestValidation::notFound));
     }
 }

@@ -1,11 +1,17 @@
 package com.jitrace.app.web.rest.quality;
 
+import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.credential.SecretText;
+import com.jitrace.app.supply.quality.QualityClaimAnswer;
+import com.jitrace.app.supply.quality.QualityClaimLinkService;
 import com.jitrace.app.supply.quality.QualityClaimService;
 import com.jitrace.app.supply.quality.QualityNoticeViewService;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
+import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -20,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Sends a manufacturer's own quality notice to the suppliers that made the goods, and shows their answers. */
@@ -33,11 +40,21 @@ public class NoticeToSupplierResource {
             @Schema(description = "Within how many days the answer is wanted, 1 to 365; 7 if left out")
             Optional<Integer> days) {}
 
+    public record SupplierClaimLink(
+            @Schema(description = "It cannot be read again") SecretText url,
+            @Schema(description = "Milliseconds since 1970") long expires) {}
+
     @Inject
     private QualityNoticeViewService qualityNoticeViewService;
 
     @Inject
     private QualityClaimService qualityClaimService;
+
+    @Inject
+    private QualityClaimLinkService qualityClaimLinkService;
+
+    @Inject
+    private BaseUrl base;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
@@ -64,6 +81,44 @@ public class NoticeToSupplierResource {
                         .build()
                 : RestResponses.refused(
                         "NOT_SENT", "Nothing was sent", List.of(RestResponses.Fault.of("", "quality.send." + outcome)));
+    }
+
+    @POST
+    @Path("{claim}/links")
+    @RequiredApiScope(ApiKeyScope.CODES)
+    @Operation(
+            operationId = "createSupplierClaimLink",
+            summary = "Make the link with which a supplier answers",
+            description =
+                    "For a claim that awaits its answer; it ends the earlier link. The supplier needs no account.")
+    public SupplierClaimLink link(@PathParam("id") String notice, @PathParam("claim") String claim) {
+        return qualityClaimLinkService
+                .create(notice, claim)
+                .map(link -> new SupplierClaimLink(new SecretText(base.value() + link.address()), link.expiresAt()))
+                .orElseThrow(RequestValidation::notFound);
+    }
+
+    @POST
+    @Path("{claim}/answers")
+    @Operation(
+            operationId = "enterSupplierAnswer",
+            summary = "Enter an answer that the supplier gave elsewhere",
+            description = "It is marked as entered. A later answer of either side replaces it.")
+    @APIResponse(responseCode = "204", description = "Entered")
+    public Response answer(
+            @PathParam("id") String notice,
+            @PathParam("claim") String claim,
+            QualityClaimsResource.SupplierClaimReplyRequest request) {
+        if (qualityClaimService.of(notice).stream().noneMatch(one -> one.id().equals(claim))) {
+            throw RequestValidation.notFound();
+        }
+        QualityClaimAnswer.Outcome outcome = qualityClaimService.enterAnswer(notice, claim, request.answer());
+        return outcome == QualityClaimAnswer.Outcome.ANSWERED
+                ? Response.noContent().build()
+                : RestResponses.refused(
+                        "NOT_ANSWERED",
+                        "No answer was entered",
+                        List.of(RestResponses.Fault.of("", "quality.answer." + outcome)));
     }
 
     private void demandKnown(String notice) {

@@ -2,7 +2,10 @@ package com.jitrace.app.web.rest.quality;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.quality.CorrectiveMeasures;
+import com.jitrace.app.supply.quality.QualityClaimAnswer;
 import com.jitrace.app.supply.quality.QualityClaimAnswerService;
+import com.jitrace.app.web.rest.FileDownloads;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
@@ -17,7 +20,9 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
@@ -33,8 +38,19 @@ public class QualityClaimsResource {
             @Schema(description = "False declines the claim")
             boolean accepted,
 
-            @Schema(description = "Cause and measure, 1 to 1,000 characters")
-            String words) {}
+            @Schema(description = "The answer in short, or why it is declined; 1 to 1,000 characters")
+            String words,
+
+            Optional<CorrectiveMeasureFields> measures,
+            Optional<QualityFileFields> file) {
+        QualityClaimAnswer answer() {
+            return new QualityClaimAnswer(
+                    accepted,
+                    words,
+                    measures.map(some -> some.over(CorrectiveMeasures.NONE)).orElse(CorrectiveMeasures.NONE),
+                    file.map(QualityFileFields::upload));
+        }
+    }
 
     @Inject
     private QualityClaimAnswerService qualityClaimAnswerService;
@@ -67,9 +83,8 @@ public class QualityClaimsResource {
             description = "Once, and only until the manufacturer closes its notice.")
     @APIResponse(responseCode = "204", description = "Answered")
     public Response answer(@PathParam("id") String id, SupplierClaimReplyRequest request) {
-        QualityClaimAnswerService.Outcome outcome =
-                qualityClaimAnswerService.answer(id, request.accepted(), request.words());
-        if (outcome == QualityClaimAnswerService.Outcome.ANSWERED) {
+        QualityClaimAnswer.Outcome outcome = qualityClaimAnswerService.answer(id, request.answer());
+        if (outcome == QualityClaimAnswer.Outcome.ANSWERED) {
             return Response.noContent().build();
         }
         if (qualityClaimAnswerService.all().stream()
@@ -78,5 +93,20 @@ public class QualityClaimsResource {
         }
         return RestResponses.refused(
                 "NOT_ANSWERED", "No answer was sent", List.of(RestResponses.Fault.of("", "quality.answer." + outcome)));
+    }
+
+    @GET
+    @Path("{id}/files/{sha256}")
+    @Produces({"application/pdf", "image/jpeg", "application/json"})
+    @Operation(operationId = "downloadClaimFile", summary = "Download a file of a claim")
+    @APIResponse(
+            responseCode = "200",
+            description = "The file",
+            content = {@Content(mediaType = "application/pdf"), @Content(mediaType = "image/jpeg")})
+    public Response file(@PathParam("id") String id, @PathParam("sha256") String hash) {
+        return qualityClaimAnswerService
+                .findFile(id, hash)
+                .map(FileDownloads::of)
+                .orElseThrow(RequestValidation::notFound);
     }
 }

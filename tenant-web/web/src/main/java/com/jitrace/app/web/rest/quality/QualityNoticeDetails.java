@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.quality;
 
+import com.jitrace.app.supply.quality.Complaint;
 import com.jitrace.app.supply.quality.DefectAndRemedyText;
 import com.jitrace.app.supply.quality.FaultSeverity;
 import com.jitrace.app.supply.quality.QualityNotice;
@@ -43,7 +44,10 @@ public record QualityNoticeDetails(
         @Schema(description = "For a supplier: the manufacturers that it is meant for")
         List<QualityNoticeDelivery> told,
 
-        @Schema(description = "Left out in the state GIVEN") Optional<WhereUsedTotals> reach) {
+        @Schema(description = "Left out in the state GIVEN") Optional<WhereUsedTotals> reach,
+
+        @Schema(description = "Left out in the state GIVEN, and for suppliers")
+        Optional<ComplaintDetails> complaint) {
 
     public record QualityNoticeStep(
             QualityNotice.State state,
@@ -60,7 +64,8 @@ public record QualityNoticeDetails(
             @Schema(description = "When it was delivered, in milliseconds since 1970; 0 if not yet")
             long at) {}
 
-    static QualityNoticeDetails of(QualityNoticeViewService.View view, Optional<WhereUsedTotals> reach) {
+    static QualityNoticeDetails of(
+            QualityNoticeViewService.View view, Optional<WhereUsedTotals> reach, Optional<Complaint> complaint) {
         QualityNotice notice = view.notice();
         DefectAndRemedyText fault = notice.finding();
         return new QualityNoticeDetails(
@@ -86,6 +91,7 @@ public record QualityNoticeDetails(
                 view.told().stream()
                         .map(one -> new QualityNoticeDelivery(one.manufacturer(), one.toldAt()))
                         .toList(),
-                reach);
+                reach,
+                complaint.map(ComplaintDetails::of));
     }
 }

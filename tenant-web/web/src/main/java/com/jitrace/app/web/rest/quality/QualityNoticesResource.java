@@ -1,37 +1,53 @@
 package com.jitrace.app.web.rest.quality;
 
+import com.jitrace.app.insight.stock.OrganisationFeaturesInUseQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.quality.Complaint;
+import com.jitrace.app.supply.quality.ComplaintAssignment;
+import com.jitrace.app.supply.quality.ComplaintService;
 import com.jitrace.app.supply.quality.DefectAndRemedyText;
+import com.jitrace.app.supply.quality.EightDReportService;
 import com.jitrace.app.supply.quality.FaultSeverity;
 import com.jitrace.app.supply.quality.ManufacturerWarningService;
 import com.jitrace.app.supply.quality.QualityNotice;
+import com.jitrace.app.supply.quality.QualityNoticeFile;
 import com.jitrace.app.supply.quality.QualityNoticeHandlingService;
 import com.jitrace.app.supply.quality.QualityNoticeService;
 import com.jitrace.app.supply.quality.QualityNoticeViewService;
+import com.jitrace.app.supply.quality.QualityNoticeWideningService;
 import com.jitrace.app.web.rest.AcceptsFieldsOf;
+import com.jitrace.app.web.rest.FileDownloads;
 import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.assembly.WhereUsedTotals;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.jspecify.annotations.Nullable;
 
 /** Quality notices about faulty goods: suppliers write them; manufacturers receive them, hold the goods back, request recalls and close them. */
 @Path("quality-notices")
@@ -95,6 +111,38 @@ public class QualityNoticesResource {
             @Schema(description = "What the customers read, 1 to 1,000 characters")
             String words) {}
 
+    public record ComplaintAssignmentRequest(
+            @Schema(description = "Who complained, in up to 200 characters")
+            Optional<String> customer,
+
+            @Schema(description = "The sign-in name or account id of an administrator or user of the brand")
+            Optional<String> owner,
+
+            @Schema(description = "The others who work on it, in up to 500 characters")
+            Optional<String> team,
+
+            @Schema(description = "Like 2027-01-31") Optional<String> due) {}
+
+    public record NoticeFileRequest(
+            String sha256,
+            @Schema(description = "What people see") String name,
+
+            @Schema(description = "True lets each supplier that has a claim read it")
+            Optional<Boolean> forSuppliers) {}
+
+    public record NoticeGoodsRequest(
+            @Schema(description = "As for a new notice, or the `of` of a lot inside")
+            String of) {}
+
+    public record LotInsideNotice(
+            @Schema(description = "Names the whole lot") String of,
+            String number,
+            String part,
+            String supplier,
+
+            @Schema(description = "How many of its parts are in the notice's goods")
+            int items) {}
+
     public record ClosedQualityNotice(QualityNotice.State state, List<String> made) {}
 
     @Inject
@@ -108,6 +156,18 @@ public class QualityNoticesResource {
 
     @Inject
     private ManufacturerWarningService manufacturerWarningService;
+
+    @Inject
+    private ComplaintService complaintService;
+
+    @Inject
+    private QualityNoticeWideningService qualityNoticeWideningService;
+
+    @Inject
+    private EightDReportService eightDReportService;
+
+    @Inject
+    private OrganisationFeaturesInUseQueries organisationFeaturesInUseQueries;
 
     @GET
     @Allowed({Role.SUPPLIER, Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
@@ -146,7 +206,126 @@ public class QualityNoticesResource {
                 view,
                 view.notice().state() == QualityNotice.State.GIVEN
                         ? Optional.empty()
-                        : Optional.of(WhereUsedTotals.of(qualityNoticeViewService.reach(view))));
+                        : Optional.of(WhereUsedTotals.of(qualityNoticeViewService.reach(view))),
+                complaintService.read(id));
+    }
+
+    @POST
+    @Path("{id}/assignment")
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+    @Operation(
+            operationId = "assignQualityNotice",
+            summary = "Set the customer, owner and due date of a notice",
+            description = "A field that is left out stays as it is, and an empty one is cleared.")
+    public ComplaintDetails assign(@PathParam("id") String id, ComplaintAssignmentRequest request) {
+        ComplaintAssignment stored = complaint(id).assignment();
+        done(complaintService.assign(
+                id,
+                request.customer().orElse(stored.customer()),
+                request.owner().orElse(stored.ownerId()),
+                request.team().orElse(stored.team()),
+                request.due().map(QualityNoticesResource::day).orElse(stored.due())));
+        return ComplaintDetails.of(complaint(id));
+    }
+
+    private static Optional<LocalDate> day(String text) {
+        try {
+            return text.isEmpty() ? Optional.empty() : Optional.of(LocalDate.parse(text));
+        } catch (DateTimeParseException unreadable) {
+            throw RequestValidation.wrongForm("due", "a day like 2027-01-31");
+        }
+    }
+
+    @POST
+    @Path("{id}/measures")
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+    @Operation(
+            operationId = "describeNoticeMeasures",
+            summary = "Set containment, cause and action of a notice",
+            description = "A field that is left out stays as it is, and an empty one is cleared.")
+    public ComplaintDetails describe(@PathParam("id") String id, CorrectiveMeasureFields request) {
+        done(complaintService.describe(id, request.over(complaint(id).measures())));
+        return ComplaintDetails.of(complaint(id));
+    }
+
+    @POST
+    @Path("{id}/files")
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+    @Operation(
+            operationId = "attachNoticeFile",
+            summary = "Attach a file to a notice",
+            description = "Upload it to /partfiles first. A notice has up to 30.")
+    public ComplaintDetails attach(@PathParam("id") String id, NoticeFileRequest request) {
+        done(complaintService.attach(
+                id,
+                new QualityNoticeFile.Upload(request.sha256(), request.name()),
+                request.forSuppliers().orElse(false)));
+        return ComplaintDetails.of(complaint(id));
+    }
+
+    @DELETE
+    @Path("{id}/files/{sha256}")
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+    @Operation(operationId = "detachNoticeFile", summary = "Remove a file from a notice")
+    @APIResponse(responseCode = "204", description = "Removed")
+    @APIResponse(responseCode = "422", ref = "Refused")
+    public void detach(@PathParam("id") String id, @PathParam("sha256") String hash) {
+        done(complaintService.detach(id, hash));
+    }
+
+    @GET
+    @Path("{id}/lots")
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+    @Operation(operationId = "listLotsInsideNotice", summary = "List the suppliers' lots inside a notice's goods")
+    public List<LotInsideNotice> lots(@PathParam("id") String id) {
+        complaint(id);
+        return qualityNoticeWideningService.listLotsInside(id).stream()
+                .map(lot -> new LotInsideNotice(
+                        lot.reference(),
+                        lot.number(),
+                        lot.part(),
+                        lot.supplier(),
+                        lot.items().count()))
+                .toList();
+    }
+
+    @POST
+    @Path("{id}/goods")
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+    @Operation(
+            operationId = "addNoticeGoods",
+            summary = "Add goods to an own notice",
+            description = "If the notice holds its goods, it holds these too.")
+    public QualityNoticeHolds add(@PathParam("id") String id, NoticeGoodsRequest request) {
+        QualityNoticeHandlingService.Done done = done(qualityNoticeWideningService.add(id, request.of()));
+        return new QualityNoticeHolds(done.state(), done.made());
+    }
+
+    @GET
+    @Path("{id}/report")
+    @Produces({"application/pdf", "application/json"})
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+    @Operation(operationId = "downloadEightDReport", summary = "Download a notice as an 8D report")
+    @APIResponse(responseCode = "200", description = "The report", content = @Content(mediaType = "application/pdf"))
+    public Response report(
+            @PathParam("id") String id,
+            @BeanParam ResponseLanguage language,
+            @QueryParam("customers")
+                    @Parameter(
+                            description =
+                                    "true names all customers and orders, not only those of the one that complained")
+                    @Nullable
+                    String customers) {
+        EightDReportService.Options options = new EightDReportService.Options(
+                language.chosen(), organisationFeaturesInUseQueries.profile().zone(), "true".equals(customers));
+        return eightDReportService
+                .print(id, options)
+                .map(pdf -> FileDownloads.of("8d-" + id + ".pdf", "application/pdf", pdf))
+                .orElseThrow(RequestValidation::notFound);
+    }
+
+    private Complaint complaint(String id) {
+        return complaintService.read(id).orElseThrow(RequestValidation::notFound);
     }
 
     @POST

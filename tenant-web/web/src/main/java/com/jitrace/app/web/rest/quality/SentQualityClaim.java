@@ -16,6 +16,9 @@ public record SentQualityClaim(
         @Schema(description = "This supplier's share of the goods, like 7F3KQ/0-99")
         List<String> items,
 
+        @Schema(description = "The supplier's own numbers for them, with commas between")
+        String lots,
+
         @Schema(description = "What is wrong") String words,
         String remedy,
         FaultSeverity severity,
@@ -27,17 +30,31 @@ public record SentQualityClaim(
         QualityClaimView.State state,
 
         @Schema(description = "Left out until the supplier answers")
-        Optional<SupplierClaimReply> answer) {
+        Optional<SupplierClaimReply> answer,
+
+        @Schema(description = "Those of the notice that suppliers may read, and that of the answer")
+        List<QualityFileFields> files) {
 
     public record SupplierClaimReply(
             boolean accepted,
             String words,
+            CorrectiveMeasureFields measures,
+
+            @Schema(description = "ENTERED if the manufacturer has entered it")
+            QualityClaimView.Via via,
+
             @Schema(description = "The person's name") String by,
             @Schema(description = "Milliseconds since 1970") long at) {
         static Optional<SupplierClaimReply> of(QualityClaimView.Reply reply) {
             boolean accepted = reply.state() == QualityClaimView.State.ACCEPTED;
             return accepted || reply.state() == QualityClaimView.State.DECLINED
-                    ? Optional.of(new SupplierClaimReply(accepted, reply.words(), reply.byName(), reply.at()))
+                    ? Optional.of(new SupplierClaimReply(
+                            accepted,
+                            reply.words(),
+                            CorrectiveMeasureFields.of(reply.measures()),
+                            reply.via(),
+                            reply.byName(),
+                            reply.at()))
                     : Optional.empty();
         }
     }
@@ -49,11 +66,13 @@ public record SentQualityClaim(
                 claim.partner(),
                 claim.part(),
                 List.of(claim.items().split(", ", -1)),
+                claim.lots(),
                 fault.words(),
                 fault.remedy(),
                 fault.severity(),
                 claim.due().toString(),
                 claim.state(),
-                SupplierClaimReply.of(claim.reply()));
+                SupplierClaimReply.of(claim.reply()),
+                QualityFileFields.of(claim.files()));
     }
 }

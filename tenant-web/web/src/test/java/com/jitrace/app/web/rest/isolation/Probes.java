@@ -205,6 +205,10 @@ final class Probes {
             Map.entry("/api/v1/part-returns/{id}/receipts", "returns of parts: see PurchasingIT"),
             Map.entry("/api/v1/claims/{id}/readings", "claims: see PurchasingIT"),
             Map.entry("/api/v1/claims/{id}/answers", "claims: see PurchasingIT"),
+            Map.entry("/api/v1/claims/{id}/files/{sha256}", "complaints: see ComplaintsIT"),
+            Map.entry("/api/v1/quality-notices/{id}/claims/{claim}/links", "complaints: see ComplaintsIT"),
+            Map.entry("/api/v1/quality-notices/{id}/claims/{claim}/answers", "complaints: see ComplaintsIT"),
+            Map.entry("/api/v1/quality-notices/{id}/files/{sha256}", "complaints: see ComplaintsIT"),
             Map.entry("/api/v1/holds", "goods of another brand: see StoppedGoodsIT"),
             Map.entry("/api/v1/readmodel/rebuild", "names nothing"));
 
@@ -347,6 +351,12 @@ final class Probes {
             post("/api/v1/quality-notices/{id}/warnings", "{\"words\":\"w\"}", Kind.NOTICE),
             post("/api/v1/quality-notices/{id}/all-clears", "{}", Kind.NOTICE),
             get("/api/v1/quality-notices/{id}/claims", Kind.NOTICE),
+            post("/api/v1/quality-notices/{id}/assignment", "{}", Kind.NOTICE),
+            post("/api/v1/quality-notices/{id}/measures", "{}", Kind.NOTICE),
+            post("/api/v1/quality-notices/{id}/files", "{\"sha256\":\"0\",\"name\":\"n\"}", Kind.NOTICE),
+            post("/api/v1/quality-notices/{id}/goods", "{\"of\":\"x\"}", Kind.NOTICE),
+            get("/api/v1/quality-notices/{id}/lots", Kind.NOTICE),
+            get("/api/v1/quality-notices/{id}/report", Kind.NOTICE),
             post("/api/v1/quality-notices/{id}/claims", "{}", Kind.NOTICE),
             post(
                     "/api/v1/part-orders",

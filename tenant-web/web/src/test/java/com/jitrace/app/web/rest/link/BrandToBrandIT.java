@@ -215,8 +215,15 @@ class BrandToBrandIT {
                         .skip(1))
                 .map(line -> line.substring(0, line.indexOf(',')))
                 .containsExactly(batteries.ref() + "/0", batteries.ref() + "/1");
+
         assertThat(CELLS.admin.get("trace/affected?of=" + range).text()).doesNotContain(batteries.ref());
         BIKES.admin.get("trace/affected?of=" + range).expect(404);
+
+        SupplyLine.approve(BATTERIES, batteries.gtin(), BIKES)
+                .ship(batteries.items(1, 1).and("advice", Body.of("order", "PO-9")));
+        assertThat(BATTERIES.admin.get("trace/affected?of=" + range).text())
+                .as("the customer of a supply")
+                .containsOnlyOnce(BIKES.organisation.name() + ",PO-9");
     }
 
     @Test

@@ -1,0 +1,23 @@
+package com.jitrace.app.supply.quality;
+
+import com.jitrace.app.goods.selection.ItemSet;
+
+/**
+ * Some parts of one lot in a supplier's records.
+ *
+ * @param number of the lot; the serial, if the record has no lot
+ * @param party of the supplier
+ * @param part the name of the part number
+ * @param items those that were asked about, which need not be the whole lot
+ */
+public record SupplierLot(String number, String party, String supplier, String part, ItemSet items) {
+    /** Names the whole lot wherever goods are named. */
+    public String reference() {
+        ItemSet.Stretch first = items.stretches().getFirst();
+        return "lot:" + first.ref() + "/" + first.span().first();
+    }
+
+    public String title() {
+        return number + " · " + part;
+    }
+}
