@@ -8,9 +8,15 @@ import java.util.function.Predicate;
  *
  * @param isColumn whether a text names a column of this kind
  * @param isKey whether a text is what rows of this kind are about
+ * @param isSum whether a header names a column whose cells are added up, so that a merged one counts only in its first row
  */
 public record ImportTableLimits(
-        int bytesMax, int rowsMax, int columnsMax, Predicate<String> isColumn, Predicate<String> isKey) {
+        int bytesMax,
+        int rowsMax,
+        int columnsMax,
+        Predicate<String> isColumn,
+        Predicate<String> isKey,
+        Predicate<String> isSum) {
     /** No kind of file may be larger. */
     public static final int BYTES_MAX = 10 << 20;
     /** Rows times columns; it bounds the memory of a table. */
@@ -18,6 +24,11 @@ public record ImportTableLimits(
 
     private static final int MEGABYTE = 1 << 20;
     private static final int OTHER_COLUMNS_MAX = 50;
+
+    public ImportTableLimits(
+            int bytesMax, int rowsMax, int columnsMax, Predicate<String> isColumn, Predicate<String> isKey) {
+        this(bytesMax, rowsMax, columnsMax, isColumn, isKey, header -> false);
+    }
 
     /** A plain list with these fields. */
     public static ImportTableLimits of(int rowsMax, List<ImportField> fields) {

@@ -24,9 +24,15 @@ public final class NonDataRowDetector {
     private static final Pattern SUM =
             Pattern.compile("[-($€£¥￥]{0,2}[0-9]{1,7}([.,' ][0-9]{1,3}){0,4}\\)? ?\\p{L}{0,5}|-");
 
+    private static final String SIGNER =
+            "(制表|制单|编制|审核|审批|批准|核准|复核|校对|确认|检验|检查|检测|质检|品管|测试|经办|经手|发货|收货|打印|导出|仓管|签收|验收|填表|操作)(人|员|时间|日期)?(签[字名章])?"
+                    + "|签[字名章]|盖章|(prepared|printed|approved|checked|inspected|tested|reviewed|signed|created|exported|generated) (by|on|at)"
+                    + "|inspector|signature|prüfer|geprüft( von)?|unterschrift";
+
+    private static final Pattern SIGNATURE = Pattern.compile("(?ius)(" + SIGNER + ")[\\s\\p{Z}]*([:：].*)?");
+
     private static final Pattern FOOTER = Pattern.compile(
-            "(?iu)((制表|制单|审核|审批|复核|经办|经手|发货|收货|打印|导出|仓管|签收|验收|填表|操作)(人|员|时间|日期)?(签[字名章])?|签[字名章]|备注"
-                    + "|(prepared|printed|approved|checked|signed|created|exported|generated) (by|on|at)|signature|unterschrift)[\\s\\p{Z}]*[:：].*"
+            "(?iu)(" + SIGNER + "|备注)[\\s\\p{Z}]*[:：].*"
                     + "|page [0-9]+( ?(of|/) ?[0-9]+)?|seite [0-9]+( von [0-9]+)?|第 ?[0-9]+ ?页.{0,12}|\\(?[0-9]+ rows?( affected)?\\)|以下空白");
 
     private static final Pattern CAPTION = Pattern.compile("\\p{L}[\\p{L}\\p{Z}]{1,24}[:：](?!/).*");
@@ -61,6 +67,11 @@ public final class NonDataRowDetector {
         return TOTAL.matcher(cell).matches()
                 || (cell.chars().anyMatch(c -> c > 0xFF)
                         && CHINESE_TOTAL.matcher(cell).matches());
+    }
+
+    /** Whether a cell says who signs, with or without a name. */
+    static boolean isSignature(String cell) {
+        return SIGNATURE.matcher(cell).matches();
     }
 
     /** @param belowTotal there any caption begins such a line */

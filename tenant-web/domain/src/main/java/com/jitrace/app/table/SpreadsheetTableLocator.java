@@ -237,15 +237,16 @@ final class SpreadsheetTableLocator {
             note(
                     dropped.size() == 1 && onlyTotals
                             ? LocalisableMessage.of("table.total", dropped.getFirst())
-                            : LocalisableMessage.of(
-                                    "table.report-rows",
-                                    dropped.size(),
-                                    dropped.stream()
-                                            .limit(LINES_NAMED_MAX)
-                                            .map(String::valueOf)
-                                            .collect(Collectors.joining(
-                                                    ", ", "", dropped.size() > LINES_NAMED_MAX ? ", …" : ""))));
+                            : LocalisableMessage.of("table.report-rows", dropped.size(), named(dropped)));
         }
+    }
+
+    /** The first of these lines, for a note. */
+    static String named(List<Integer> lines) {
+        return lines.stream()
+                .limit(LINES_NAMED_MAX)
+                .map(String::valueOf)
+                .collect(Collectors.joining(", ", "", lines.size() > LINES_NAMED_MAX ? ", …" : ""));
     }
 
     private boolean repeatsHead(List<String> row, int head) {

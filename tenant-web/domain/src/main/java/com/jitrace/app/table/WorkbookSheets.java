@@ -1,5 +1,8 @@
 package com.jitrace.app.table;
 
+import java.util.stream.IntStream;
+import java.util.HashSet;
+import java.util.Set;
 import com.jitrace.app.text.LocalisableMessage;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -25,6 +28,7 @@ final class WorkbookSheets {
 
     private final ImportTableLimits kind;
     private final List<String> row = new ArrayList<>();
+    private final Set<Integer> sumColumns = new HashSet<>();
     private SpreadsheetTableLocator grid;
     private MergedCells merged = new MergedCells(List.of());
     private @Nullable SpreadsheetTableLocator best;
@@ -42,6 +46,7 @@ final class WorkbookSheets {
         grid = new SpreadsheetTableLocator(kind, true);
         merged = mergedCells;
         hiddenRows = 0;
+        sumColumns.clear();
         row.clear();
         Optional<UnreadableTableException> fault = Optional.empty();
         try {
@@ -74,7 +79,15 @@ final class WorkbookSheets {
 
     void endRow(int line, boolean isHidden) throws IOException, UnreadableTableException {
         for (Map.Entry<Integer, String> cell : merged.fromAbove(line, row).entrySet()) {
-            put(line, cell.getKey(), cell.getValue());
+            // the header itself may be merged over two rows
+            if (!sumColumns.contains(cell.getKey()) || kind.isSum().test(cell.getValue())) {
+                put(line, cell.getKey(), cell.getValue());
+            }
+        }
+        if (grid.size() < SpreadsheetTableLocator.HEAD_ROWS_MAX) {
+            IntStream.range(0, row.size())
+                    .filter(column -> kind.isSum().test(row.get(column)))
+                    .forEach(sumColumns::add);
         }
         if (!isHidden) {
             grid.add(line, row);

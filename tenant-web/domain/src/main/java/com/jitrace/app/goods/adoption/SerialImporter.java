@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.adoption;
 
+import com.jitrace.app.table.HeadingRowFilter;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.serial.PrintedSerial;
@@ -95,7 +96,7 @@ public class SerialImporter implements Importer {
 
     @Override
     public ImportTable read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
-        return ImportTableLimits.of(SerialAdoptionService.SERIALS_MAX, FIELDS).read(bytes);
+        return HeadingRowFilter.apply(ImportTableLimits.of(SerialAdoptionService.SERIALS_MAX, FIELDS).read(bytes));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.adoption;
 
+import com.jitrace.app.table.HeadingRowFilter;
 import com.jitrace.app.table.CellValueKind;
 import com.jitrace.app.table.DamagedIdentifierDetector;
 import com.jitrace.app.table.FieldFault;
@@ -86,6 +87,9 @@ final class SerialLineReader {
         } else if (!begun && SerialImporter.SERIAL_FIELD.isCalled(text)) {
             header = text;
         } else if (!text.isEmpty() && !text.equals(header)) {
+            if (!asWritten && HeadingRowFilter.isHeading(text)) {
+                throw new AdoptionRefusedException(number, "serials.no-serial", text);
+            }
             add(text);
         }
         begun |= !text.isEmpty();
