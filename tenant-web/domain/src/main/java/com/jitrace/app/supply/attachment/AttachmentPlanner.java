@@ -63,9 +63,7 @@ class AttachmentPlanner {
             AttachmentSubjectFinder finder = new AttachmentSubjectFinder(scope, items, attachmentSubjectReader);
             List<FileAttachment> known = attachmentRepository.ofFiles(uploaded);
             // only the brand may bring back what it withdrew
-            Map<String, List<FileAttachment>> barred = known.stream()
-                    .filter(one -> one.withdrawnAt() > 0 && !scope.isOwn())
-                    .collect(Collectors.groupingBy(FileAttachment::file));
+            Map<List<String>, Set<AttachmentSubject>> barred = scope.isOwn() ? Map.of() : withdrawn(scope, known);
             Set<List<Object>> attached = known.stream()
                     .filter(one -> one.withdrawnAt() == 0)
                     .map(one -> List.<Object>of(one.kind(), one.file(), one.subject()))
@@ -81,7 +79,7 @@ class AttachmentPlanner {
                     for (AttachmentSubject subject : finder.find(request)) {
                         List<Object> key = List.of(kind, request.file(), subject);
                         if (!attached.contains(key)
-                                && covers(barred.getOrDefault(request.file(), List.of()), kind, subject)) {
+                                && barred.getOrDefault(List.of(request.file(), kind), Set.of()).stream().anyMatch(subject::overlaps)) {
                             throw new AttachmentSubjectFinder.NotFound("file", "attachment.brand-withdrew");
                         }
                         drafts.add(new AttachmentPlan.Draft(request, kind, subject, attached.add(key)));
@@ -122,9 +120,19 @@ class AttachmentPlanner {
                 List.of());
     }
 
-    private static boolean covers(List<FileAttachment> attachments, String kind, AttachmentSubject subject) {
-        return attachments.stream()
-                .anyMatch(one -> one.kind().equals(kind) && one.subject().overlaps(subject));
+    /** The goods from which each of these files is withdrawn, by the file and each kind as which it counted. */
+    private Map<List<String>, Set<AttachmentSubject>> withdrawn(AttachmentTargetBrand scope, List<FileAttachment> known) {
+        Map<List<String>, Set<AttachmentSubject>> goods = new HashMap<>();
+        for (FileAttachment one : known) {
+            if (one.withdrawnAt() > 0) {
+                Set<AttachmentSubject> subjects = attachmentSubjectReader.goodsOf(one);
+                scope.kinds()
+                        .countedAs(one.kind())
+                        .forEach(kind -> goods.computeIfAbsent(List.of(one.file(), kind), first -> new HashSet<>())
+                                .addAll(subjects));
+            }
+        }
+        return goods;
     }
 
     private static String kind(AttachmentKinds kinds, String typed) throws AttachmentSubjectFinder.NotFound {

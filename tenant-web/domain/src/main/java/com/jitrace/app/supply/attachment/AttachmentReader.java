@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.attachment;
 
+import java.util.Set;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
@@ -104,14 +105,28 @@ public class AttachmentReader {
     private List<ItemFile> held(
             AttachmentTargetBrand scope, String ref, ItemStateRun.Span item, List<StoredPartRecord> records) {
         return Stream.concat(
-                        itemAttachedFileReader.held(records).stream()
-                                .map(hash -> new ItemFile(BilingualText.of("part.conformity"), hash)),
+                        itemAttachedFileReader.certified(records).stream()
+                                .map(record -> new ItemFile(BilingualText.of("part.conformity"), record.certificate())),
                         itemAttachedFileReader
                                 .attachments(ref, item, records, attachmentSubjectReader.lotsOf(ref, item))
                                 .stream()
                                 .map(one -> new ItemFile(scope.kinds().label(one.kind()), one.file())))
                 .distinct()
                 .toList();
+    }
+
+    /** Whether the manufacturer has withdrawn the certificate of this record. Only it and the record's maker are told. */
+    public boolean isCertificateWithdrawn(StoredPartRecord record) {
+        return !record.certificate().isEmpty()
+                && scope(record.ref())
+                        .filter(scope -> scope.isOwn() || scope.party().id().equals(record.authorParty()))
+                        .filter(scope -> !unitOfWork
+                                .readDatabaseOf(
+                                        scope.brand(),
+                                        () -> attachmentRepository.withdrawn(
+                                                List.of(FileAttachment.ofRecord(record).id())))
+                                .isEmpty())
+                        .isPresent();
     }
 
     /** The names of those whose heats the own brand can attach files to, by their parties. */
@@ -131,15 +146,17 @@ public class AttachmentReader {
         Map<String, String> names = new HashMap<>();
         UnaryOperator<String> name =
                 party -> names.computeIfAbsent(party, first -> attachmentSubjectReader.name(scope, party));
+        Set<String> held = itemAttachedFileReader.held(attachments.stream()
+                .filter(one -> one.subject() instanceof AttachmentSubject.RecordedLot)
+                .toList());
         return attachments.stream()
                 .map(one -> new AttachmentRow(
                         one,
                         scope.kinds().label(one.kind()),
                         name.apply(one.author()),
                         one.subject() instanceof AttachmentSubject.Heat heat ? name.apply(heat.maker()) : "",
-                        one.subject() instanceof AttachmentSubject.ProductionLot lot
-                                ? attachmentSubjectReader.label(lot)
-                                : ""))
+                        attachmentSubjectReader.label(one.subject()),
+                        !(one.subject() instanceof AttachmentSubject.RecordedLot) || held.contains(one.file())))
                 .toList();
     }
 }

@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.attachment;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import com.jitrace.app.organisation.feature.FeatureUsageProbe;
 import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.listing.ListQuery;
@@ -29,16 +31,20 @@ class AttachmentRepository {
         this.session = session;
     }
 
-    /** @param outboxId the row that has their notes, in their order */
+    /**
+     * One that is stored already stays as it is.
+     *
+     * @param outboxId the row that has their notes, in their order; 0 if they have none
+     */
     void add(List<FileAttachment> attachments, long outboxId) {
         Sql.insert(
                 session,
                 "INSERT INTO attachment (id, kind, file_hash, file_name, author_party, added_at, salt, details_salt, outbox_id, outbox_entry,"
-                        + " ref, first_index, last_index, lot_id, maker_party, heat)",
+                        + " leaf_index, ref, first_index, last_index, lot_id, maker_party, heat, product_id, record_lot)",
                 IntStream.range(0, attachments.size())
                         .mapToObj(entry -> row(attachments.get(entry), outboxId, entry))
                         .toList(),
-                "");
+                " ON DUPLICATE KEY UPDATE id = id");
     }
 
     private static List<Object> row(FileAttachment one, long outboxId, int entry) {
@@ -52,12 +58,14 @@ class AttachmentRepository {
                 one.salt(),
                 one.detailsSalt(),
                 outboxId,
-                entry));
+                entry,
+                one.leafIndex()));
         row.addAll(
                 switch (one.subject()) {
-                    case AttachmentSubject.Items items -> List.of(items.ref(), items.first(), items.last(), "", "", "");
-                    case AttachmentSubject.ProductionLot lot -> List.of("", 0, 0, lot.id(), "", "");
-                    case AttachmentSubject.Heat heat -> List.of("", 0, 0, "", heat.maker(), heat.number());
+                    case AttachmentSubject.Items items -> List.of(items.ref(), items.first(), items.last(), "", "", "", "", "");
+                    case AttachmentSubject.ProductionLot lot -> List.of("", 0, 0, lot.id(), "", "", "", "");
+                    case AttachmentSubject.Heat heat -> List.of("", 0, 0, "", heat.maker(), heat.number(), "", "");
+                    case AttachmentSubject.RecordedLot lot -> List.of("", 0, 0, "", lot.maker(), "", lot.product(), lot.lot());
                 });
         return row;
     }
@@ -97,6 +105,13 @@ class AttachmentRepository {
         return withAny("attachment WHERE file_hash IN (?)", hashes);
     }
 
+    /** Those of these ids whose file is withdrawn. */
+    Set<String> withdrawn(Collection<String> ids) {
+        return withAny("attachment WHERE id IN (?) AND withdrawn_at > 0", ids).stream()
+                .map(FileAttachment::id)
+                .collect(Collectors.toSet());
+    }
+
     private List<FileAttachment> withAny(String source, Collection<String> values) {
         List<String> all =
                 values.stream().filter(value -> !value.isEmpty()).distinct().toList();
@@ -108,7 +123,7 @@ class AttachmentRepository {
 
     /** Also the withdrawn ones, of this author or, for "", of all. */
     ListRows<FileAttachment> page(String author, ListQuery query) {
-        Sql wanted = SqlList.containing(query.text(), "file_name, kind, ref, heat")
+        Sql wanted = SqlList.containing(query.text(), "file_name, kind, ref, heat, record_lot")
                 .andIf(!author.isEmpty(), "author_party = ?", author);
         return new SqlList("id", Sql.of("attachment WHERE ?", wanted), "added_at DESC, outbox_id DESC, outbox_entry")
                 .sortable("file", "file_name")
@@ -139,6 +154,9 @@ class AttachmentRepository {
         if (!row.getString("ref").isEmpty()) {
             return new AttachmentSubject.Items(
                     row.getString("ref"), row.getInt("first_index"), row.getInt("last_index"));
+        } else if (!row.getString("product_id").isEmpty()) {
+            return new AttachmentSubject.RecordedLot(
+                    row.getString("maker_party"), row.getString("product_id"), row.getString("record_lot"));
         }
         return row.getString("lot_id").isEmpty()
                 ? new AttachmentSubject.Heat(row.getString("maker_party"), row.getString("heat"))

@@ -23,6 +23,17 @@ public sealed interface AttachmentSubject {
         }
     }
 
+    /**
+     * The records of one maker, part number and lot. Nobody attaches a file to them: its file is the certificate that they name.
+     *
+     * @param lot as the records have it, or ""
+     */
+    record RecordedLot(String maker, String product, String lot) implements AttachmentSubject {
+        static RecordedLot of(StoredPartRecord record) {
+            return new RecordedLot(record.authorParty(), record.productId(), record.lot());
+        }
+    }
+
     /** One of the brand's production lots. */
     record ProductionLot(String id) implements AttachmentSubject {}
 

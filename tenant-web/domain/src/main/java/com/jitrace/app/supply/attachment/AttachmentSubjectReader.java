@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.attachment;
 
+import java.util.stream.Stream;
+import com.jitrace.app.supply.part.PartMakerQueries;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.lot.LotRepository;
@@ -35,6 +37,7 @@ class AttachmentSubjectReader {
     private final ProductRepository productRepository;
     private final PartnershipRepository partnershipRepository;
     private final PartRepository partRepository;
+    private final PartMakerQueries partMakerQueries;
     private final JourneyGrouper journeyGrouper;
 
     @Inject
@@ -45,7 +48,9 @@ class AttachmentSubjectReader {
             ProductRepository productRepository,
             PartnershipRepository partnershipRepository,
             PartRepository partRepository,
+            PartMakerQueries partMakerQueries,
             JourneyGrouper journeyGrouper) {
+        this.partMakerQueries = partMakerQueries;
         this.readModelQueries = readModelQueries;
         this.lotRepository = lotRepository;
 
@@ -123,7 +128,26 @@ class AttachmentSubjectReader {
                 : partnershipRepository.nameOf(party).orElse("");
     }
 
-    String label(AttachmentSubject.ProductionLot lot) {
-        return lotRepository.label(lot.id()).orElse("");
+    /** The label of a production lot, the name of records' part number, or "". */
+    String label(AttachmentSubject subject) {
+        return switch (subject) {
+            case AttachmentSubject.ProductionLot lot -> lotRepository.label(lot.id()).orElse("");
+            case AttachmentSubject.RecordedLot lot -> String.join("", productRepository.nameOf(lot.product()));
+            case AttachmentSubject.Items items -> "";
+            case AttachmentSubject.Heat heat -> "";
+        };
+    }
+
+    /** What a file belongs to, in the terms in which it could be attached: for the certificate of records, their items and heats. */
+    Set<AttachmentSubject> goodsOf(FileAttachment attachment) {
+        if (!(attachment.subject() instanceof AttachmentSubject.RecordedLot lot)) {
+            return Set.of(attachment.subject());
+        }
+        return partMakerQueries.recordsOfLot(lot.maker(), lot.product(), lot.lot()).stream()
+                .filter(record -> record.certificate().equals(attachment.file()))
+                .flatMap(record -> Stream.<AttachmentSubject>of(
+                        new AttachmentSubject.Items(record.ref(), record.first(), record.last()),
+                        AttachmentSubject.Heat.of(record)))
+                .collect(Collectors.toSet());
     }
 }

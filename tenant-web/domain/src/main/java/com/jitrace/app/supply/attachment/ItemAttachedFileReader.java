@@ -1,5 +1,8 @@
 package com.jitrace.app.supply.attachment;
 
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import com.jitrace.app.goods.context.AttachedFileFacts;
 import com.jitrace.app.goods.media.MediaFile;
 import com.jitrace.app.goods.media.MediaFileQueries;
@@ -35,14 +38,14 @@ public class ItemAttachedFileReader implements AttachedFileFacts {
     @Override
     public OfItems of(PackFile rules, String ref, ItemStateRun.Span items) {
         List<StoredPartRecord> records = records(ref, items);
-        Set<String> held = held(records);
+        Set<StoredPartRecord> certified = Set.copyOf(certified(records));
         return new ItemAttachedFiles(
                 attachmentRepository,
                 new AttachmentKinds(rules.files()),
                 ref,
                 items,
                 records,
-                record -> held.contains(certificate(record)));
+                certified::contains);
     }
 
     /** Those on any of these items, their heats or these lots, newest first. */
@@ -63,11 +66,12 @@ public class ItemAttachedFileReader implements AttachedFileFacts {
                 .filter(one -> !one.isPending()));
     }
 
-    /** Whether this file is or was attached to the record's parts. */
+    /** Whether this file is or was attached to the record's parts, or is withdrawn from the records of their lot. */
     public boolean isAttached(String file, StoredPartRecord record) {
         AttachmentSubject items = new AttachmentSubject.Items(record.ref(), record.first(), record.last());
         return attachmentRepository.ofFiles(Set.of(file)).stream()
-                .anyMatch(one -> one.subject().overlaps(items));
+                .anyMatch(one -> one.subject().overlaps(items)
+                        || (one.withdrawnAt() > 0 && one.subject().equals(AttachmentSubject.RecordedLot.of(record))));
     }
 
     /** Whether its file is attached to one item, and to nothing else. */
@@ -92,20 +96,23 @@ public class ItemAttachedFileReader implements AttachedFileFacts {
                 .toList();
     }
 
-    /** The certificates of these records that are here, and not only named. */
-    Set<String> held(List<StoredPartRecord> records) {
-        return mediaFileQueries
-                .findAll(records.stream()
-                        .map(ItemAttachedFileReader::certificate)
-                        .toList())
-                .values()
-                .stream()
+    /** Those of these records whose certificate counts: it is here and not only named, and it is not withdrawn. */
+    List<StoredPartRecord> certified(List<StoredPartRecord> records) {
+        Map<StoredPartRecord, FileAttachment> named = new LinkedHashMap<>();
+        records.forEach(record -> named.put(record, FileAttachment.ofRecord(record)));
+        Set<String> held = held(named.values());
+        named.values().removeIf(one -> !held.contains(one.file()));
+        Set<String> withdrawn = attachmentRepository.withdrawn(
+                named.values().stream().map(FileAttachment::id).toList());
+        named.values().removeIf(one -> withdrawn.contains(one.id()));
+        return List.copyOf(named.keySet());
+    }
+
+    /** The hashes of those whose file is here. */
+    Set<String> held(Collection<FileAttachment> attachments) {
+        return mediaFileQueries.findAll(attachments.stream().map(FileAttachment::file).toList()).values().stream()
                 .filter(MediaFile::isOfParts)
                 .map(MediaFile::hash)
                 .collect(Collectors.toSet());
-    }
-
-    static String certificate(StoredPartRecord record) {
-        return record.content().optionalText("certificate").orElse("");
     }
 }

@@ -57,6 +57,18 @@ public class PartMakerQueries {
                 .list();
     }
 
+    /** A maker's records of one lot, or for "" those without a lot. */
+    public List<StoredPartRecord> recordsOfLot(String maker, String product, String lot) {
+        return session.createQuery(
+                        "from StoredPartRecord r where r.authorParty = :maker and r.productId = :product and r.lot = :lot",
+                        StoredPartRecord.class)
+                .setParameter("maker", maker)
+                .setParameter("product", product)
+                .setParameter("lot", lot)
+                .setReadOnly(true)
+                .list();
+    }
+
     /** All records of a batch, in the order of its items. */
     public List<StoredPartRecord> records(String ref) {
         return session.createQuery(

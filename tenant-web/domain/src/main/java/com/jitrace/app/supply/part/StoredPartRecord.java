@@ -131,6 +131,11 @@ public class StoredPartRecord {
         return heat;
     }
 
+    /** The SHA-256 of the certificate that it names, or "". */
+    public String certificate() {
+        return content().optionalText("certificate").orElse("");
+    }
+
     /** Row of this organisation's outbox; 0 when another organisation wrote the record. */
     public long outboxId() {
         return outboxId;

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.registration;
 
+import com.jitrace.app.supply.attachment.RecordCertificateWriter;
 import com.jitrace.app.goods.code.QuotaReservation;
 import com.jitrace.app.goods.media.MediaFileFinder;
 import com.jitrace.app.goods.recording.PartCommissioner;
@@ -46,6 +47,7 @@ class PartRecordWriter {
     private final MediaFileFinder mediaFileFinder;
     private final PartMakerQueries partMakerQueries;
     private final PartRepository partRepository;
+    private final RecordCertificateWriter recordCertificateWriter;
     private final PartRecordCopyQueries partRecordCopyQueries;
 
     @Inject
@@ -57,7 +59,7 @@ class PartRecordWriter {
             MediaFileFinder mediaFileFinder,
             PartMakerQueries partMakerQueries,
             PartRepository partRepository,
-            PartRecordCopyQueries partRecordCopyQueries) {
+            RecordCertificateWriter recordCertificateWriter, PartRecordCopyQueries partRecordCopyQueries) {
         this.partCommissioner = partCommissioner;
         this.reserving = reserving;
         this.clock = clock;
@@ -65,6 +67,7 @@ class PartRecordWriter {
         this.mediaFileFinder = mediaFileFinder;
         this.partMakerQueries = partMakerQueries;
         this.partRepository = partRepository;
+        this.recordCertificateWriter = recordCertificateWriter;
         this.partRecordCopyQueries = partRecordCopyQueries;
     }
 
@@ -118,7 +121,7 @@ class PartRecordWriter {
                         !one.maker().equals(assignment.party().id())))
                 .toList();
         Optional<Long> row = partCommissioner.commission(who, assignment.role(), pieces, where);
-        row.ifPresent(id -> keep(drafts, id));
+        row.ifPresent(id -> keep(drafts, id, assignment.own()));
         return row.map(id ->
                 new Written(id, pieces.stream().map(PartCommissioner.Piece::doc).toList()));
     }
@@ -128,17 +131,25 @@ class PartRecordWriter {
         return new Draft(record, record.commit(demanded, this::salt, by.fields(supplier)), supplier);
     }
 
-    /** @param row of the outbox; if the chain refuses it, the records do not count */
-    void keep(List<Draft> drafts, long row) {
+    /**
+     * @param row of the outbox; if the chain refuses it, the records do not count
+     * @param byManufacturer false for a supplier, whose records reach the manufacturer with their shipment
+     */
+    void keep(List<Draft> drafts, long row, boolean byManufacturer) {
 
         drafts.stream()
                 .map(one -> one.record().certificate())
                 .filter(hash -> !hash.isEmpty())
                 .distinct()
                 .forEach(hash -> mediaFileFinder.keep(hash));
-        drafts.forEach(one -> partRepository.keep(
-                new StoredPartRecord(one.record(), one.committed(), one.maker(), row, clock.millis()),
-                one.committed().seals()));
+        List<StoredPartRecord> kept = new ArrayList<>();
+        for (Draft one : drafts) {
+            kept.add(new StoredPartRecord(one.record(), one.committed(), one.maker(), row, clock.millis()));
+            partRepository.keep(kept.getLast(), one.committed().seals());
+        }
+        if (byManufacturer) {
+            recordCertificateWriter.add(kept);
+        }
     }
 
     private byte[] salt() {

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.registration;
 
+import com.jitrace.app.supply.attachment.RecordCertificateWriter;
 import com.jitrace.app.goods.media.MediaFileCopier;
 import com.jitrace.app.goods.unit.ShippedContents;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -40,6 +41,7 @@ public class ShippedPartRecordCopier implements PreSubmitDataTransfer {
     private final MediaFileCopier mediaFileCopier;
     private final PartRepository partRepository;
     private final PartRecordCopyQueries partRecordCopyQueries;
+    private final RecordCertificateWriter recordCertificateWriter;
     private final OutboxRepository outboxRepository;
     private final UnitRepository unitRepository;
 
@@ -50,13 +52,14 @@ public class ShippedPartRecordCopier implements PreSubmitDataTransfer {
             MediaFileCopier mediaFileCopier,
             PartRepository partRepository,
             PartRecordCopyQueries partRecordCopyQueries,
-            OutboxRepository outboxRepository,
+            RecordCertificateWriter recordCertificateWriter, OutboxRepository outboxRepository,
             UnitRepository unitRepository) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.mediaFileCopier = mediaFileCopier;
         this.partRepository = partRepository;
         this.partRecordCopyQueries = partRecordCopyQueries;
+        this.recordCertificateWriter = recordCertificateWriter;
         this.outboxRepository = outboxRepository;
         this.unitRepository = unitRepository;
     }
@@ -97,7 +100,10 @@ public class ShippedPartRecordCopier implements PreSubmitDataTransfer {
                     if (!tenant.equals(from)) {
                         // the files first, so that a visible record always has its certificate
                         certificates(copies).forEach(hash -> share(from, tenant, hash));
-                        databases.inTransaction(tenant, () -> partRecordCopyQueries.keep(copies, true));
+                        databases.inTransaction(tenant, () -> {
+                            recordCertificateWriter.add(copies.stream().map(PartRecordCopyQueries.Copy::record).toList());
+                            return partRecordCopyQueries.keep(copies, true);
+                        });
                     }
                     others.forEach(
                             other -> databases.inTransaction(other, () -> partRecordCopyQueries.keep(copies, false)));
@@ -106,7 +112,7 @@ public class ShippedPartRecordCopier implements PreSubmitDataTransfer {
 
     private static Set<String> certificates(List<PartRecordCopyQueries.Copy> copies) {
         return copies.stream()
-                .map(copy -> copy.record().content().optionalText("certificate").orElse(""))
+                .map(copy -> copy.record().certificate())
                 .filter(hash -> !hash.isEmpty())
                 .collect(Collectors.toSet());
     }

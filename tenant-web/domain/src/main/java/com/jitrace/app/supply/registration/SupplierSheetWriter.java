@@ -141,7 +141,7 @@ class SupplierSheetWriter {
                     plan.enteredBy()));
             first += row.pieces();
         }
-        partRecordWriter.keep(drafts, issue);
+        partRecordWriter.keep(drafts, issue, true);
     }
 
     /** Puts parts that were sent back on their way to the gate again; their supplier has recorded no receipt. Returns the submissions. */

@@ -140,6 +140,59 @@ class AttachmentsIT {
     }
 
     @Test
+    void aRecordsWrongCertificateIsWithdrawnFromItsLotAndReplaced() {
+        String wrong = SampleFiles.upload(FOUNDRY.supplier, pdf);
+        deliver(supply, 0, supply.record(0, "A").and("lot", heat).and("certificate", wrong));
+        deliver(supply, 1, supply.record(1, "B").and("lot", heat + "x").and("certificate", wrong));
+        String id = certificateOfRecords(BRAND.admin, heat).getString("id");
+        FOUNDRY.supplier.send("DELETE", "attachments/" + id).expect(403);
+
+        BRAND.user.send("DELETE", "attachments/" + id).expect(204);
+        deliver(supply, 2, supply.record(2, "C").and("lot", heat).and("certificate", wrong));
+        TestGate gate = TestGate.open(BRAND, castings.product());
+        for (int index : List.of(0, 2)) {
+            JsonObject scan = gate.scan(castings.code(index));
+            TestGate.assertDecision(scan, "QUARANTINE", "AGAINST_RULE");
+            assertThat(files(scan)).isEmpty();
+        }
+        TestGate.assertDecision(gate.scan(castings.code(1)), "ACCEPT");
+        assertThat(certificateOfRecords(FOUNDRY.supplier, heat)).containsKey("withdrawnAt");
+        for (Body same : List.of(Body.of("heat", heat), Body.codes(castings.code(2)))) {
+            assertThat(attach(FOUNDRY.supplier, "en10204", pdf, same).faults())
+                    .containsExactly("attachment.brand-withdrew");
+        }
+
+        byte[] right = SampleFiles.document(heat + " right");
+        attach(FOUNDRY.supplier, "en10204", right, Body.of("heat", heat)).expect(200);
+        JsonObject replaced = gate.scan(castings.code(0));
+        TestGate.assertDecision(replaced, "ACCEPT");
+        assertThat(files(replaced)).containsExactly(Hash.over(right).hex());
+    }
+
+    @Test
+    void aSheetReplacesAWithdrawnCertificateButDoesNotBringItBack() {
+        TestFoundry silent = TestFoundry.listed(BRAND, true, "PIECE");
+        String row = "W-1," + heat + ",12,";
+        silent.enter(row + "wrong.pdf", "W-2," + heat + ",12,");
+        BRAND.user
+                .send("DELETE", "attachments/" + certificateOfRecords(BRAND.admin, heat).getString("id"))
+                .expect(204);
+        assertThat(silent.enter(row + "wrong.pdf", "W-2," + heat + ",12,wrong.pdf").getInt("changed")).isZero();
+        TestGate gate = TestGate.open(BRAND, silent.part());
+        TestGate.assertDecision(gate.scan("W-1"), "QUARANTINE", "AGAINST_RULE");
+        assertThat(silent.enter(row + "right.pdf").getInt("changed")).isOne();
+        TestGate.assertDecision(gate.scan("W-1"), "ACCEPT");
+    }
+
+    private static JsonObject certificateOfRecords(ApiClient reader, String lot) {
+        return reader.list("attachments").stream()
+                .filter(one -> one.containsKey("records")
+                        && one.getJsonObject("records").getString("lot").equals(lot))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
     void aSupplierLearnsWhichRuleKeepsItsPartOutButNoRemarkOfAClerk() {
         deliver(supply, 0, supply.record(0, "A"));
         deliver(supply, 1, supply.record(1, "B"));

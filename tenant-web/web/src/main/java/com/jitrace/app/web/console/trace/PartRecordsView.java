@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.trace;
 
+import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.part.PartFileService;
@@ -27,6 +28,7 @@ public class PartRecordsView {
 
     private final PartRecordViewService partRecordViewService;
     private final PartFileService partFileService;
+    private final AttachmentReader attachmentReader;
     private final DisplayNameLookup displayNameLookup;
     private final CurrentUser user;
     private final ConsolePageContext consolePageContext;
@@ -35,11 +37,13 @@ public class PartRecordsView {
     PartRecordsView(
             PartRecordViewService partRecordViewService,
             PartFileService partFileService,
+            AttachmentReader attachmentReader,
             DisplayNameLookup displayNameLookup,
             CurrentUser user,
             ConsolePageContext consolePageContext) {
         this.partRecordViewService = partRecordViewService;
         this.partFileService = partFileService;
+        this.attachmentReader = attachmentReader;
         this.displayNameLookup = displayNameLookup;
         this.user = user;
         this.consolePageContext = consolePageContext;
@@ -65,12 +69,14 @@ public class PartRecordsView {
             String entered,
             String serial,
             String lot,
+            String heat,
             List<PartFilesBean.Row> drawings,
             String written,
             List<Value> values,
             String commitment,
             String certificate,
-            String address) {
+            String address,
+            boolean isCertificateWithdrawn) {
         public Row {
             values = List.copyOf(values);
         }
@@ -99,6 +105,7 @@ public class PartRecordsView {
                         .orElse(""),
                 row.stored().serial(),
                 row.stored().lot(),
+                row.stored().heat(),
                 row.drawings().stream()
                         .map(one -> new PartFilesBean.Row(
                                 one.title(),
@@ -110,7 +117,8 @@ public class PartRecordsView {
                 values(row),
                 row.stored().commitment(),
                 certificate,
-                address(certificate));
+                address(certificate),
+                attachmentReader.isCertificateWithdrawn(row.stored()));
     }
 
     private String address(String hash) {

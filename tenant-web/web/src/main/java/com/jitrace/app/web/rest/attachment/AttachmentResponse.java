@@ -6,9 +6,9 @@ import com.jitrace.app.supply.attachment.FileAttachment;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-@Schema(name = "AttachmentAnswer", description = "A file on items, a lot or a heat")
+@Schema(name = "AttachmentAnswer", description = "A file on items, a lot or a heat, or the certificate that the records of a supplier's lot name")
 public record AttachmentResponse(
-        @Schema(description = "The doc of its note on the chain")
+        @Schema(description = "The doc of its note on the chain, if it has one")
         String id,
 
         String kind,
@@ -17,6 +17,9 @@ public record AttachmentResponse(
         @Schema(description = "Like 7F3KQ/0-11") Optional<String> items,
         @Schema(description = "Its label") Optional<String> lot,
         Optional<String> heat,
+
+        @Schema(description = "Present for the certificate of records, which has no note")
+        Optional<RecordsOfLot> records,
 
         @Schema(description = "The party that made the heat")
         Optional<String> supplier,
@@ -29,6 +32,11 @@ public record AttachmentResponse(
         Optional<Long> entry,
 
         Optional<Long> withdrawnAt) {
+    public record RecordsOfLot(
+            @Schema(description = "The party that made the parts") String maker,
+            String product,
+            @Schema(description = "The maker's number, or empty") String lot) {}
+
     static AttachmentResponse of(AttachmentRow row) {
         FileAttachment one = row.attachment();
         Optional<AttachmentSubject.Heat> heat =
@@ -39,8 +47,11 @@ public record AttachmentResponse(
                 one.file(),
                 one.name(),
                 one.subject() instanceof AttachmentSubject.Items items ? Optional.of(items.name()) : Optional.empty(),
-                Optional.of(row.lot()).filter(label -> !label.isEmpty()),
+                one.subject() instanceof AttachmentSubject.ProductionLot ? Optional.of(row.label()).filter(label -> !label.isEmpty()) : Optional.empty(),
                 heat.map(AttachmentSubject.Heat::number),
+                one.subject() instanceof AttachmentSubject.RecordedLot lot
+                        ? Optional.of(new RecordsOfLot(lot.maker(), lot.product(), lot.lot()))
+                        : Optional.empty(),
                 heat.map(AttachmentSubject.Heat::maker),
                 one.author(),
                 row.author(),

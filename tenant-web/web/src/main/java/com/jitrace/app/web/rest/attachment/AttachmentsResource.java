@@ -95,7 +95,7 @@ public class AttachmentsResource {
     @Operation(
             operationId = "listAttachments",
             summary = "List attached files",
-            description = "Newest first, with the withdrawn ones. A supplier gets those that it attached.")
+            description = "Newest first, with the withdrawn ones. A supplier gets those that it attached, and the certificates of its shipped records.")
     @APIResponseSchema(value = AttachmentResponse[].class, responseCode = "200")
     public Response list(
             @QueryParam("party") @DefaultValue("") @Parameter(description = AttachmentSheetParameters.PARTY)
