@@ -133,7 +133,7 @@ class LimitsInTheManualTest {
                 "docs/integrate/imports.md; | sites | {organisation.site.SiteImporter.ROWS_MAX} |",
                 "docs/integrate/imports.md; | partners | {governance.tier.PartnerImporter.ROWS_MAX} |",
                 "docs/integrate/imports.md; | packing line | {goods.packing.PackingLineImporter.ROWS_MAX} |",
-                "docs/integrate/imports.md; | part records | {supply.registration.PartRecordFile.ROWS_MAX} |",
+                "docs/integrate/imports.md; | part records | {supply.registration.PartSheetColumns.ROWS_MAX} |",
                 "docs/integrate/imports.md; | wasted labels | {goods.printing.WastedLabelImporter.ROWS_MAX} |",
                 "docs/integrate/imports.md; | passports | {passport.format.PassportImportFile.ROWS_MAX} |",
                 "docs/integrate/imports.md; {table.ImportTableLimits.CELLS_MAX} cells"

@@ -157,6 +157,14 @@ public enum ColumnHeaderDictionary implements Predicate<String> {
             "karton(code|sscc)?",
             "caisse|colis",
             "caja"),
+    /** A supplier's running number of a box, which is no code. */
+    BOX_NUMBER(
+            CellValueKind.REFERENCE,
+            "(box|carton|case|ctn)(no|nr|number)",
+            "(包装|[纸外])箱编?号|箱(编|序)号",
+            "karton(nr|nummer)",
+            "(no?|numero)de(carton|colis)",
+            "(no?|numero)decaja"),
     CAP(
             CellValueKind.CODE,
             "cap(outer)?(code|id)?",

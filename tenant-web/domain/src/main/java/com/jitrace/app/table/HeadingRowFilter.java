@@ -29,8 +29,8 @@ public final class HeadingRowFilter {
             "(19|20)[0-9]{2}([-/.][01]?[0-9][-/.][0-3]?[0-9]|年)|[0-3]?[0-9][./][0-3]?[0-9][./](19|20)[0-9]{2}");
 
     /** The rows of a report of measurements that have numbers, and are about no part. */
-    private static final Pattern STATISTIC = Pattern.compile(
-            "(?iu)(平均值?|均值|最[大小]值?|极差|标准偏?差|[上下]限值?|(标准|规格|标称)值?|(技术|规格|标准)要求|公差"
+    private static final Pattern STATISTIC =
+            Pattern.compile("(?iu)(平均值?|均值|最[大小]值?|极差|标准偏?差|[上下]限值?|(标准|规格|标称)值?|(技术|规格|标准)要求|公差"
                     + "|average|avg|mean|m(in|ax)(imum)?|std\\.? ?dev|nominal|tolerance|(upper|lower) limit|[ul]sl"
                     + "|mittelwert|soll(wert)?|toleranz)\\.?[:：]?");
 
@@ -81,7 +81,8 @@ public final class HeadingRowFilter {
         boolean isTitle = isWords(first)
                 && !IdentifierCellCleaner.isPlaceholder(first)
                 && !ColumnHeaderDictionary.MEASURE.test(first);
-        return (isTitle || NonDataRowDetector.isSignature(first)) && filled.stream().noneMatch(HeadingRowFilter::isData);
+        return (isTitle || NonDataRowDetector.isSignature(first))
+                && filled.stream().noneMatch(HeadingRowFilter::isData);
     }
 
     private static boolean isWords(String cell) {

@@ -63,6 +63,7 @@ public final class MappedTable {
     private final ColumnChoices choices;
     private final Map<Integer, UnaryOperator<String>> readers = new HashMap<>();
     private final BitSet skippedLines = new BitSet();
+    private final Set<Integer> usedWithoutField = new HashSet<>();
     private final Set<Integer> repeated = new HashSet<>();
     private final Map<String, Integer> columns = new LinkedHashMap<>();
     private final List<FieldFault> faults = new ArrayList<>();
@@ -167,6 +168,15 @@ public final class MappedTable {
 
     public ColumnChoices choices() {
         return choices;
+    }
+
+    /** For a column that has no field, and that the importer reads together with others, like one of units. */
+    public void markUsed(int column) {
+        usedWithoutField.add(column);
+    }
+
+    public boolean isUsed(int column) {
+        return columns.containsValue(column) || usedWithoutField.contains(column);
     }
 
     /** Takes a line out of the {@link #rows}. */
@@ -282,6 +292,6 @@ public final class MappedTable {
 
     /** How it was read, with the columns that are not used. */
     public List<LocalisableMessage> notes() {
-        return table.notes(columns::containsValue);
+        return table.notes(this::isUsed);
     }
 }

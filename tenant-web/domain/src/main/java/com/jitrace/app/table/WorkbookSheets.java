@@ -1,15 +1,15 @@
 package com.jitrace.app.table;
 
-import java.util.stream.IntStream;
-import java.util.HashSet;
-import java.util.Set;
 import com.jitrace.app.text.LocalisableMessage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**

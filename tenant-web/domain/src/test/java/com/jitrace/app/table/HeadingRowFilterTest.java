@@ -45,7 +45,8 @@ class HeadingRowFilterTest {
         assertThat(table.lines()).containsExactly(2, 4);
         assertThat(table.notes())
                 .singleElement()
-                .satisfies(note -> assertThat(note.arguments()).map(String::valueOf).contains("3"));
+                .satisfies(note ->
+                        assertThat(note.arguments()).map(String::valueOf).contains("3"));
     }
 
     @ParameterizedTest
@@ -61,7 +62,8 @@ class HeadingRowFilterTest {
                 "AB 12,,,"
             })
     void aRowThatMayBeAPartStaysForItsImporterToJudge(String row) throws UnreadableTableException {
-        assertThat(read("serial,lot,quantity,voltage", "A1,L1,1,3.6", row).lines()).containsExactly(2, 3);
+        assertThat(read("serial,lot,quantity,voltage", "A1,L1,1,3.6", row).lines())
+                .containsExactly(2, 3);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package com.jitrace.app.goods.adoption;
 
-import com.jitrace.app.table.HeadingRowFilter;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.serial.PrintedSerial;
@@ -15,6 +14,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.CellValueKind;
 import com.jitrace.app.table.ColumnHeaderDictionary;
+import com.jitrace.app.table.HeadingRowFilter;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.ImportTableLimits;
@@ -96,7 +96,8 @@ public class SerialImporter implements Importer {
 
     @Override
     public ImportTable read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
-        return HeadingRowFilter.apply(ImportTableLimits.of(SerialAdoptionService.SERIALS_MAX, FIELDS).read(bytes));
+        return HeadingRowFilter.apply(
+                ImportTableLimits.of(SerialAdoptionService.SERIALS_MAX, FIELDS).read(bytes));
     }
 
     @Override

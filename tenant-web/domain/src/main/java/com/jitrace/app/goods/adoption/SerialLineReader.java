@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.adoption;
 
-import com.jitrace.app.table.HeadingRowFilter;
 import com.jitrace.app.table.CellValueKind;
 import com.jitrace.app.table.DamagedIdentifierDetector;
 import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.HeadingRowFilter;
 import com.jitrace.app.table.IdentifierCellCleaner;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.NonDataRowDetector;

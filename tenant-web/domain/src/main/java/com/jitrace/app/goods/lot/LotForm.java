@@ -56,7 +56,7 @@ public record LotForm(String product, String lot, Map<String, String> values) {
     }
 
     /** The lot's days with those of this form; what cannot be read goes to {@code faults}. */
-    LotDates over(LotDates known, Consumer<FieldFault> faults) {
+    public LotDates over(LotDates known, Consumer<FieldFault> faults) {
         LotDates next = new LotDates(
                 day(MADE, known.made(), faults),
                 day(EXPIRES, known.expires(), faults),

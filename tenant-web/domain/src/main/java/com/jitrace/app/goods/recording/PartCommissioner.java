@@ -14,6 +14,7 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.ChainLimits;
 import com.jitrace.chain.entry.CommissionStatement;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
@@ -28,12 +29,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 
 /** Commissions parts of one product, each with the commitment of its record; the calling use case decides about the records. */
 @ApplicationScoped
 public class PartCommissioner {
     /** Most entries that are signed as one batch. */
     public static final int ENTRIES_MAX = 500;
+
+    /** The chain limits how often a batch touches items, and a delivery touches each piece up to three times. */
+    private static final int PORTION_PIECES_MAX = ChainLimits.BLOCK_TOUCHES_MAX * 3 / 10;
 
     /**
      * Items with one common record.
@@ -68,6 +73,21 @@ public class PartCommissioner {
         this.authorisationChooser = authorisationChooser;
         this.outbox = outbox;
         this.eventDetailsFactory = eventDetailsFactory;
+    }
+
+    /** Divides records, in their order, into portions whose pieces one batch can commission and deliver. A record with more pieces than a portion is alone in it. */
+    public static <T> List<List<T>> portions(List<T> records, int recordsMax, ToIntFunction<T> pieces) {
+        List<List<T>> portions = new ArrayList<>();
+        int sum = 0;
+        for (T record : records) {
+            sum += pieces.applyAsInt(record);
+            if (portions.isEmpty() || portions.getLast().size() == recordsMax || sum > PORTION_PIECES_MAX) {
+                portions.add(new ArrayList<>());
+                sum = pieces.applyAsInt(record);
+            }
+            portions.getLast().add(record);
+        }
+        return portions;
     }
 
     /** The codes of typed or scanned texts, which may be links or adopted serials. */

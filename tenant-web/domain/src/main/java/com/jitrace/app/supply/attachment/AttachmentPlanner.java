@@ -79,7 +79,8 @@ class AttachmentPlanner {
                     for (AttachmentSubject subject : finder.find(request)) {
                         List<Object> key = List.of(kind, request.file(), subject);
                         if (!attached.contains(key)
-                                && barred.getOrDefault(List.of(request.file(), kind), Set.of()).stream().anyMatch(subject::overlaps)) {
+                                && barred.getOrDefault(List.of(request.file(), kind), Set.of()).stream()
+                                        .anyMatch(subject::overlaps)) {
                             throw new AttachmentSubjectFinder.NotFound("file", "attachment.brand-withdrew");
                         }
                         drafts.add(new AttachmentPlan.Draft(request, kind, subject, attached.add(key)));
@@ -121,7 +122,8 @@ class AttachmentPlanner {
     }
 
     /** The goods from which each of these files is withdrawn, by the file and each kind as which it counted. */
-    private Map<List<String>, Set<AttachmentSubject>> withdrawn(AttachmentTargetBrand scope, List<FileAttachment> known) {
+    private Map<List<String>, Set<AttachmentSubject>> withdrawn(
+            AttachmentTargetBrand scope, List<FileAttachment> known) {
         Map<List<String>, Set<AttachmentSubject>> goods = new HashMap<>();
         for (FileAttachment one : known) {
             if (one.withdrawnAt() > 0) {

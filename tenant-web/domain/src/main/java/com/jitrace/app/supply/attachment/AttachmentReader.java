@@ -1,6 +1,5 @@
 package com.jitrace.app.supply.attachment;
 
-import java.util.Set;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
@@ -16,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -123,8 +123,8 @@ public class AttachmentReader {
                         .filter(scope -> !unitOfWork
                                 .readDatabaseOf(
                                         scope.brand(),
-                                        () -> attachmentRepository.withdrawn(
-                                                List.of(FileAttachment.ofRecord(record).id())))
+                                        () -> attachmentRepository.withdrawn(List.of(
+                                                FileAttachment.ofRecord(record).id())))
                                 .isEmpty())
                         .isPresent();
     }

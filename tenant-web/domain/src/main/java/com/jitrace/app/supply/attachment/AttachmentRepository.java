@@ -1,7 +1,5 @@
 package com.jitrace.app.supply.attachment;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import com.jitrace.app.organisation.feature.FeatureUsageProbe;
 import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.listing.ListQuery;
@@ -16,6 +14,8 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.hibernate.Session;
 
@@ -62,10 +62,12 @@ class AttachmentRepository {
                 one.leafIndex()));
         row.addAll(
                 switch (one.subject()) {
-                    case AttachmentSubject.Items items -> List.of(items.ref(), items.first(), items.last(), "", "", "", "", "");
+                    case AttachmentSubject.Items items ->
+                        List.of(items.ref(), items.first(), items.last(), "", "", "", "", "");
                     case AttachmentSubject.ProductionLot lot -> List.of("", 0, 0, lot.id(), "", "", "", "");
                     case AttachmentSubject.Heat heat -> List.of("", 0, 0, "", heat.maker(), heat.number(), "", "");
-                    case AttachmentSubject.RecordedLot lot -> List.of("", 0, 0, "", lot.maker(), "", lot.product(), lot.lot());
+                    case AttachmentSubject.RecordedLot lot ->
+                        List.of("", 0, 0, "", lot.maker(), "", lot.product(), lot.lot());
                 });
         return row;
     }

@@ -12,7 +12,8 @@ import com.jitrace.app.text.Texts;
  * @param label of its production lot, or the name of its records' part number, or ""
  * @param isHeld false if records name a file that the brand does not have
  */
-public record AttachmentRow(FileAttachment attachment, BilingualText kind, String author, String maker, String label, boolean isHeld) {
+public record AttachmentRow(
+        FileAttachment attachment, BilingualText kind, String author, String maker, String label, boolean isHeld) {
     /** Like "Heat H4711". */
     public BilingualText subject() {
         return describe(attachment.subject(), label);
@@ -34,7 +35,8 @@ public record AttachmentRow(FileAttachment attachment, BilingualText kind, Strin
                 BilingualText.by(language -> ItemNumberRange.forPeople(items.name(), Texts.in(language)));
             case AttachmentSubject.ProductionLot any -> BilingualText.of("attachment.of-lot", label);
             case AttachmentSubject.RecordedLot lot ->
-                BilingualText.of(lot.lot().isEmpty() ? "attachment.of-records" : "attachment.of-recorded-lot", label, lot.lot());
+                BilingualText.of(
+                        lot.lot().isEmpty() ? "attachment.of-records" : "attachment.of-recorded-lot", label, lot.lot());
             case AttachmentSubject.Heat heat -> BilingualText.of("attachment.of-heat", heat.number());
         };
     }

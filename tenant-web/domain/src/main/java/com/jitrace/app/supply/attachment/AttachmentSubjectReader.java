@@ -1,12 +1,11 @@
 package com.jitrace.app.supply.attachment;
 
-import java.util.stream.Stream;
-import com.jitrace.app.supply.part.PartMakerQueries;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
+import com.jitrace.app.supply.part.PartMakerQueries;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the items, lots and makers that files can belong to, in the brand's open database. */
 @ApplicationScoped
@@ -131,7 +131,8 @@ class AttachmentSubjectReader {
     /** The label of a production lot, the name of records' part number, or "". */
     String label(AttachmentSubject subject) {
         return switch (subject) {
-            case AttachmentSubject.ProductionLot lot -> lotRepository.label(lot.id()).orElse("");
+            case AttachmentSubject.ProductionLot lot ->
+                lotRepository.label(lot.id()).orElse("");
             case AttachmentSubject.RecordedLot lot -> String.join("", productRepository.nameOf(lot.product()));
             case AttachmentSubject.Items items -> "";
             case AttachmentSubject.Heat heat -> "";

@@ -1,9 +1,9 @@
 package com.jitrace.app.supply.attachment;
 
 import com.jitrace.app.supply.part.StoredPartRecord;
-import java.nio.charset.StandardCharsets;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.merkle.Hash;
+import java.nio.charset.StandardCharsets;
 
 /**
  * A file on items, a lot or a heat (docs/spec/documents.md), or the certificate that records name.

@@ -1,8 +1,5 @@
 package com.jitrace.app.supply.attachment;
 
-import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import com.jitrace.app.goods.context.AttachedFileFacts;
 import com.jitrace.app.goods.media.MediaFile;
 import com.jitrace.app.goods.media.MediaFileQueries;
@@ -12,8 +9,11 @@ import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.spi.packfile.PackFile;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,12 +40,7 @@ public class ItemAttachedFileReader implements AttachedFileFacts {
         List<StoredPartRecord> records = records(ref, items);
         Set<StoredPartRecord> certified = Set.copyOf(certified(records));
         return new ItemAttachedFiles(
-                attachmentRepository,
-                new AttachmentKinds(rules.files()),
-                ref,
-                items,
-                records,
-                certified::contains);
+                attachmentRepository, new AttachmentKinds(rules.files()), ref, items, records, certified::contains);
     }
 
     /** Those on any of these items, their heats or these lots, newest first. */
@@ -110,7 +105,10 @@ public class ItemAttachedFileReader implements AttachedFileFacts {
 
     /** The hashes of those whose file is here. */
     Set<String> held(Collection<FileAttachment> attachments) {
-        return mediaFileQueries.findAll(attachments.stream().map(FileAttachment::file).toList()).values().stream()
+        return mediaFileQueries
+                .findAll(attachments.stream().map(FileAttachment::file).toList())
+                .values()
+                .stream()
                 .filter(MediaFile::isOfParts)
                 .map(MediaFile::hash)
                 .collect(Collectors.toSet());

@@ -7,6 +7,8 @@ import jakarta.inject.Inject;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.hibernate.Session;
 
 /** Says which supplier makes the parts of a batch, in the manufacturer's database and the caller's transaction. */
@@ -55,6 +57,19 @@ public class PartMakerQueries {
                 .setParameter("refused", OutboxMessage.State.REFUSED)
                 .setReadOnly(true)
                 .list();
+    }
+
+    /** Those of these lots of which the maker has a record here. Capitals do not matter in the answer. */
+    public Set<String> recordedLots(String maker, String product, Collection<String> lots) {
+        Set<String> found = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        found.addAll(Sql.of(
+                        "SELECT DISTINCT lot FROM part_record r WHERE author_party = ? AND product_id = ? AND lot IN (?)"
+                                + " AND NOT EXISTS (SELECT 1 FROM outbox o WHERE o.id = r.outbox_id AND o.state = 'REFUSED')",
+                        maker,
+                        product,
+                        lots)
+                .texts(session));
+        return found;
     }
 
     /** A maker's records of one lot, or for "" those without a lot. */

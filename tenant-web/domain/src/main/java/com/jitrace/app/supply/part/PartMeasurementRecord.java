@@ -124,11 +124,6 @@ public record PartMeasurementRecord(
                 measured);
     }
 
-    /** The same record with the heat of its lot. */
-    public PartMeasurementRecord fromHeat(String number) {
-        return new PartMeasurementRecord(subject, product, specification, serial, lot, number, certificate, measured);
-    }
-
     private String[] places() {
         return subject.substring(subject.indexOf('/') + 1).split("-");
     }

@@ -23,9 +23,10 @@ final class PartRecordCheck {
     /**
      * A record as typed or as in a file.
      *
+     * @param heat counts as the lot if there is none
      * @param values texts with their units, by name of the characteristic; blank ones count as missing
      */
-    record Typed(String serial, String certificate, Map<String, MeasuredText> values) {}
+    record Typed(String serial, String lot, String heat, String certificate, Map<String, MeasuredText> values) {}
 
     /**
      * The result.
@@ -59,27 +60,11 @@ final class PartRecordCheck {
         this.row = row;
     }
 
-    /** A value named "lot" is the number of the lot, unless the specification has a characteristic of that name. */
     Result check(String subject, Typed typed) {
-        Map<String, MeasuredText> values = new LinkedHashMap<>(typed.values());
-        String lot = values.keySet().stream()
-                .filter(name -> name.equalsIgnoreCase("lot")
-                        && specification.characteristic(name).isEmpty())
-                .findFirst()
-                .map(values::remove)
-                .map(MeasuredText::text)
-                .orElse("");
-        return check(subject, new Typed(typed.serial(), typed.certificate(), values), lot.strip());
-    }
-
-    Result check(String subject, Typed typed, String lot) {
         MeasuredValues measured = measured(typed.values());
-        if (lot.length() > PartMeasurementRecord.SERIAL_CHARACTERS_MAX) {
-            fault("lot", lot, PartRecordFaultCode.SERIAL_LONG);
-        }
-        if (typed.serial().length() > PartMeasurementRecord.SERIAL_CHARACTERS_MAX) {
-            fault("serial", typed.serial(), PartRecordFaultCode.SERIAL_LONG);
-        }
+        String serial = number(PartSheetColumns.SERIAL, typed.serial());
+        String lot = number(PartSheetColumns.LOT, typed.lot());
+        String heat = number(PartSheetColumns.HEAT, typed.heat());
         if (!typed.certificate().isEmpty() && !SpecificationDocument.isHash(typed.certificate())) {
             fault("certificate", typed.certificate(), PartRecordFaultCode.CERTIFICATE_FORM);
         }
@@ -96,8 +81,9 @@ final class PartRecordCheck {
                                 subject,
                                 product,
                                 hash,
-                                plain(typed.serial()),
-                                plain(lot),
+                                serial,
+                                lot.isEmpty() ? heat : lot,
+                                lot.isEmpty() ? "" : heat,
                                 typed.certificate(),
                                 measured))
                         : Optional.empty(),
@@ -105,7 +91,10 @@ final class PartRecordCheck {
     }
 
     /** People find parts by typing these numbers, and type no line break, tab or no-break space. */
-    static String plain(String number) {
+    private String number(String field, String number) {
+        if (number.length() > PartMeasurementRecord.SERIAL_CHARACTERS_MAX) {
+            fault(field, number, PartRecordFaultCode.SERIAL_LONG);
+        }
         return OTHER_BLANKS.matcher(number).replaceAll(" ");
     }
 
@@ -121,7 +110,7 @@ final class PartRecordCheck {
         });
         CharacteristicValuesReading reading = CharacteristicValuesReading.of(specification, named, decimalMark);
         named.forEach((name, cell) -> {
-            if (reading.unknown().contains(name) && !PartRecordFile.OF_CODE_LISTS.contains(name)) {
+            if (reading.unknown().contains(name)) {
                 fault(name, cell.text(), PartRecordFaultCode.UNKNOWN_CHARACTERISTIC);
             }
         });

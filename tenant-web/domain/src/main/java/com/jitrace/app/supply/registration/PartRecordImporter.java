@@ -2,21 +2,25 @@ package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.media.UploadedZip;
 import com.jitrace.app.goods.media.UploadedZipRepository;
 import com.jitrace.app.goods.recording.ImportPlaceOption;
 import com.jitrace.app.goods.recording.PartCommissioner;
 import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.measurement.MeasuredHeader;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
+import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.importing.Importer;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.PartMeasurementRecord;
-import com.jitrace.app.supply.specification.MeasuredValues;
-import com.jitrace.app.supply.specification.SpecificationCharacteristic;
+import com.jitrace.app.supply.part.TracingMode;
+import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
@@ -32,37 +36,41 @@ import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * Imports the records of parts of one part number. A job writes some hundred in each transaction and skips parts that have a record, so it continues
- * where it stopped. Records written before a cancellation stay.
+ * Imports a sheet of parts of one part number whose rows have codes. A job writes some hundred records in each transaction and skips parts that have
+ * one, so it continues where it stopped. Records written before a cancellation stay.
  */
 @ApplicationScoped
 public class PartRecordImporter implements Importer {
     public static final String KIND = "part.records";
+
     /** The flag that also records parts which deviate from the specification. */
     public static final String WITH_DEVIATIONS = "withDeviations";
+
     /** The key of the note that counts deviating rows for a person. */
     public static final String SUMMARY = "part.file-summary";
 
     /** The fact with the id of the part number. */
     public static final String PRODUCT = "product";
 
+    private static final Predicate<String> CHANGES_MEANING =
+            ColumnHeaderDictionary.STATUS.or(ColumnHeaderDictionary.REJECTED).or(header -> header.endsWith("]"));
+
     private final UnitOfWork unitOfWork;
     private final PartCommissioner partCommissioner;
     private final PartAssignmentChecker partAssignmentChecker;
     private final PartRecordWriter partRecordWriter;
+    private final SupplierLotDayRecorder supplierLotDayRecorder;
     private final UploadedZipRepository uploadedZipRepository;
     private final RepeatedSerialFinder repeatedSerialFinder;
 
@@ -72,12 +80,14 @@ public class PartRecordImporter implements Importer {
             PartCommissioner partCommissioner,
             PartAssignmentChecker partAssignmentChecker,
             PartRecordWriter partRecordWriter,
+            SupplierLotDayRecorder supplierLotDayRecorder,
             UploadedZipRepository uploadedZipRepository,
             RepeatedSerialFinder repeatedSerialFinder) {
         this.unitOfWork = unitOfWork;
         this.partCommissioner = partCommissioner;
         this.partAssignmentChecker = partAssignmentChecker;
         this.partRecordWriter = partRecordWriter;
+        this.supplierLotDayRecorder = supplierLotDayRecorder;
         this.uploadedZipRepository = uploadedZipRepository;
         this.repeatedSerialFinder = repeatedSerialFinder;
     }
@@ -109,40 +119,33 @@ public class PartRecordImporter implements Importer {
 
     @Override
     public ImportTable read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
-        PartRecordFile file = PartRecordFile.read(bytes);
-        IssuedItem first = firstItem(file).orElseThrow(() -> new UnreadableTableException("part.file-codes"));
-        return assignment(first)
-                .map(one -> file.readAs(one.specification().specification()))
-                .orElse(file)
-                .table();
+        ImportTable table = PartSheetColumns.readWithCodes(bytes);
+        if (!table.rows().isEmpty() && firstItem(table).isEmpty()) {
+            throw new UnreadableTableException("part.file-codes");
+        }
+        return table;
     }
 
     @Override
     public List<ImportField> fields(ImportTable table, ImportOptions options) {
-        PartRecordFile file = new PartRecordFile(table);
-        return file.fields(firstItem(file)
-                .flatMap(this::assignment)
-                .map(one -> one.specification().specification()));
+        Optional<PartRegistrationContext> assignment = firstItem(table).flatMap(this::assignment);
+        return PartSheetColumns.withCodes(
+                table.header(),
+                assignment
+                        .map(one -> one.specification().specification().characteristics())
+                        .orElse(List.of()),
+                assignment.map(one -> one.number().tracing()).orElse(TracingMode.PIECE));
     }
 
-    private Map<String, Code> codes(PartRecordFile file) {
-        return partCommissioner.read(
-                unitOfWork.user().organisation(),
-                file.rows().stream().map(file::code).toList());
+    private Optional<IssuedItem> firstItem(ImportTable table) {
+        return codes(table.cells(table.header().indexOf(PartSheetColumns.CODE)).toList())
+                .firstItem();
     }
 
-    /** It decides the file's part number. */
-    private Optional<IssuedItem> firstItem(PartRecordFile file) {
-        List<Code> codes = file.rows().stream()
-                .map(file::code)
-                .map(codes(file)::get)
-                .filter(Objects::nonNull)
-                .toList();
-        Map<Code, IssuedItem> located =
-                partCommissioner.locate(unitOfWork.user().organisation(), codes);
-        return codes.stream()
-                .flatMap(code -> Stream.ofNullable(located.get(code)))
-                .findFirst();
+    private PartCodeColumn codes(List<String> cells) {
+        OrganisationId self = unitOfWork.user().organisation();
+        Map<String, Code> codes = partCommissioner.read(self, cells);
+        return new PartCodeColumn(cells, codes, partCommissioner.locate(self, codes.values()));
     }
 
     /** Empty when the organisation may not, or no longer, register such parts. */
@@ -158,136 +161,175 @@ public class PartRecordImporter implements Importer {
 
     @Override
     public Writer check(ImportFileCheck check) throws UnreadableTableException {
-        check.askAbout(ColumnHeaderDictionary.HEAT);
-        ImportTable table = check.file().table();
-        List<List<String>> rows = check.file().rows().map(FieldRow::texts).toList();
-        PartRecordFile file = PartRecordFile.of(table.withRows(rows)
-                .withHeader(IntStream.range(0, table.header().size())
-                        .mapToObj(check.file()::fieldOf)
-                        .toList()));
-        Optional<IssuedItem> first = firstItem(file);
+        PartCodeColumn codes = codes(
+                check.file().rows().map(row -> row.text(PartSheetColumns.CODE)).toList());
+        Optional<IssuedItem> first = codes.firstItem();
         Optional<PartRegistrationContext> assignment = first.flatMap(this::assignment);
-        if (assignment.isEmpty() && check.isInJob()) {
+        first.ifPresent(item -> check.setFact(PRODUCT, item.productId()));
+        if (assignment.isPresent()) {
+            return plan(check, assignment.get(), rows(check, assignment.get(), codes));
+        } else if (check.isInJob()) {
             throw new UnreadableTableException("part.not-authorised-now");
         }
-        first.ifPresent(item -> check.setFact(PRODUCT, item.productId()));
-        Map<String, Code> codes = codes(file);
-        PartRecordFileValidator.Result result = new PartRecordFileValidator(
-                        file,
-                        assignment,
-                        codes,
-                        partCommissioner.locate(unitOfWork.user().organisation(), codes.values()),
-                        UploadedZip.of(
-                                uploadedZipRepository,
-                                unitOfWork,
-                                check.options().text(UploadedZip.OPTION)))
-                .check();
-        boolean withDeviations = check.options().isSet(WITH_DEVIATIONS);
-        List<PartRecordFileValidator.Good> meant = result.good().stream()
-                .filter(row -> !check.hasFault(row.line()))
+        check.wholeRows().forEach(row -> codes.item(row, assignment, check::fault));
+        return Writer.NOTHING;
+    }
+
+    /** The rows without a fault, each with its items. */
+    private List<PartSheetRow> rows(ImportFileCheck check, PartRegistrationContext assignment, PartCodeColumn codes) {
+        Specification specification = assignment.specification().specification();
+        PartSheetReader reader = new PartSheetReader(
+                check,
+                specification,
+                assignment.product(),
+                UploadedZip.of(
+                        uploadedZipRepository, unitOfWork, check.options().text(UploadedZip.OPTION)));
+        List<Integer> unknownColumns = check.file()
+                .undecided(mayMatter(check.file(), specification))
+                .filter(column -> !check.file().isUsed(column))
                 .toList();
-        // a restarted job finds its own records
-        List<PartRecordFileValidator.Good> good = check.isInJob() ? meant : unregistered(meant, check);
-        List<PartRecordFileValidator.Good> taken =
-                good.stream().filter(row -> withDeviations || !row.deviates()).toList();
-        (check.options().isSet(ImportOptions.LEAVE_OUT) ? taken : good)
-                .forEach(row -> check.row(row.line(), RowEffect.ADD, () -> describe(row.record())));
-        result.faults().stream()
-                .filter(fault -> !withDeviations || !PartRecordFaultCode.isDeviation(fault))
-                .forEach(fault -> report(fault, check));
-        note(good, check);
-        return assignment
-                .map(one -> writer(
-                        one,
-                        taken.stream().map(PartRecordFileValidator.Good::record).toList(),
-                        check))
-                .orElse(Writer.NOTHING);
+        List<PartSheetRow> rows = new ArrayList<>();
+        for (FieldRow row : check.wholeRows()) {
+            codes.item(row, Optional.of(assignment), check::fault).ifPresent(item -> {
+                unknownColumns.forEach(column -> askAbout(check, row, column));
+                Optional<PartSheetRow> read = reader.read(row, reader.text(row, PartSheetColumns.SERIAL));
+                codes.take(row, item, read.map(PartSheetRow::pieces).orElse(1), check::fault)
+                        .flatMap(taken -> read)
+                        .ifPresent(good -> rows.add(good.at(item.ref(), item.index())));
+            });
+        }
+        return rows;
     }
 
-    private List<PartRecordFileValidator.Good> unregistered(
-            List<PartRecordFileValidator.Good> rows, ImportFileCheck check) {
-        Predicate<PartMeasurementRecord> registered = unitOfWork.inTransaction(() -> registered(
-                rows.stream().map(PartRecordFileValidator.Good::record).toList()));
-        rows.stream()
-                .filter(row -> registered.test(row.record()))
-                .forEach(row -> check.fault(PartRecordFaultCode.REGISTERED_ALREADY.fault(
-                        row.line(), "code", row.record().subject(), "")));
-        return rows.stream().filter(row -> !check.hasFault(row.line())).toList();
+    /** While a characteristic has no column, any unknown header may be its mistyped name. */
+    private static Predicate<String> mayMatter(MappedTable file, Specification specification) {
+        return specification.characteristics().stream()
+                        .map(PartSheetColumns::id)
+                        .allMatch(file::has)
+                ? CHANGES_MEANING
+                : header -> !header.isEmpty();
     }
 
-    private Predicate<PartMeasurementRecord> registered(List<PartMeasurementRecord> records) {
-        Map<String, BitSet> known = new HashMap<>();
-        partRecordWriter
-                .registered(records)
-                .forEach(span ->
-                        known.computeIfAbsent(span.ref(), ref -> new BitSet()).set(span.first(), span.last() + 1));
-        return record -> known.getOrDefault(record.ref(), new BitSet()).get(record.first());
-    }
-
-    private static void report(FieldFault fault, ImportFileCheck check) {
-        check.fault(fault);
-        if (PartRecordFaultCode.UNKNOWN_CHARACTERISTIC.isCodeOf(fault)) {
-            check.markUnclear(check.file().columnOf(fault));
+    private static void askAbout(ImportFileCheck check, FieldRow row, int column) {
+        String cell = ImportTable.cell(row.cells(), column);
+        if (!cell.isEmpty()) {
+            String name = FieldFault.cut(
+                    MeasuredHeader.of(check.file().table().name(column)).name());
+            check.fault(PartRecordFaultCode.UNKNOWN_CHARACTERISTIC.fault(
+                    row.line(), name, check.file().shown(column, cell), ""));
+            check.markUnclear(column);
         }
     }
 
-    private void note(List<PartRecordFileValidator.Good> good, ImportFileCheck check) {
-        long deviating =
-                good.stream().filter(PartRecordFileValidator.Good::deviates).count();
-        if (deviating > 0) {
-            check.note(LocalisableMessage.of(
-                    SUMMARY, check.rowCount(), good.size() - deviating, deviating, check.rowCount() - good.size()));
+    private Writer plan(ImportFileCheck check, PartRegistrationContext assignment, List<PartSheetRow> rows) {
+        Map<String, String> makers = new HashMap<>();
+        Function<PartSheetRow, SupplierLotDayPlan.Statement> stated = row -> row.daysOf(makers.computeIfAbsent(
+                row.record().ref(), ref -> unitOfWork.inTransaction(() -> partRecordWriter.maker(assignment, ref))));
+        List<SupplierLotDayPlan.Statement> statements =
+                rows.stream().map(stated).toList();
+        SupplierLotDayPlan days = unitOfWork.readDatabaseOf(
+                assignment.manufacturer(),
+                () -> supplierLotDayRecorder.plan(assignment.product(), assignment.own(), statements, check::fault));
+        Predicate<PartSheetRow> isRegistered = unitOfWork.inTransaction(() -> registered(rows));
+        List<PartSheetRow> unregistered = new ArrayList<>();
+        List<PartSheetRow> taken = new ArrayList<>();
+        for (PartSheetRow row : rows) {
+            if (isRegistered.test(row)) {
+                planRegistered(check, row, days.describe(subject(row), stated.apply(row)));
+            } else if (!check.hasFault(row.line())) {
+                unregistered.add(row);
+                planNew(check, row, days.after(stated.apply(row)));
+            }
+            if (!check.hasFault(row.line())) {
+                taken.add(row);
+            }
         }
-        unitOfWork
-                .inTransaction(() -> repeatedSerialFinder.notes(check.fact(PRODUCT), good))
-                .forEach(check::note);
-    }
-
-    private static ImportRowChange describe(PartMeasurementRecord record) {
-        return ImportRowChange.of(
-                        BilingualText.by(language -> ItemNumberRange.forPeople(record.subject(), Texts.in(language))))
-                .with("serial", record.serial())
-                .with("lot", record.lot())
-                .with("certificate", record.certificate())
-                .withAll(Map.of(), shown(record.measured()));
-    }
-
-    /** The values with their units, by name. */
-    static Map<String, String> shown(MeasuredValues measured) {
-        return measured.values().entrySet().stream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey,
-                        one -> (one.getValue().text() + " "
-                                        + SpecificationCharacteristic.asDrawn(
-                                                one.getValue().unit()))
-                                .strip()));
-    }
-
-    private Writer writer(
-            PartRegistrationContext assignment, List<PartMeasurementRecord> records, ImportFileCheck check) {
+        note(check, assignment, unregistered);
         Optional<PlaceInput> where = ImportPlaceOption.in(check.options());
         unitOfWork
                 .inTransaction(() -> partCommissioner.uncovered(assignment.role(), where))
                 .ifPresent(
                         uncovered -> check.faultOfCommit(FieldFault.of("", "part.region", uncovered.allowedCodes())));
         return run -> {
-            for (int from = 0; from < records.size(); from += PartCommissioner.ENTRIES_MAX) {
-                List<PartMeasurementRecord> some =
-                        records.subList(from, Math.min(records.size(), from + PartCommissioner.ENTRIES_MAX));
-                unitOfWork.inTransaction(() -> {
-                    partRecordWriter.alone();
-                    return run.portion(() -> write(assignment, some, where));
-                });
-                run.progress(from + some.size());
-            }
-            return SaveResult.Stored.NOTHING;
+            // the days go first, so that no part is ever recorded without its expiry
+            unitOfWork.inDatabaseOf(
+                    assignment.manufacturer(),
+                    () -> supplierLotDayRecorder.store(
+                            days, taken.stream().map(stated).toList()));
+            return write(assignment, taken, where, run);
         };
     }
 
+    /** A record cannot change, but the days of its lot can. A restarted job finds its own records. */
+    private static void planRegistered(ImportFileCheck check, PartSheetRow row, ImportRowChange otherDays) {
+        if (check.isInJob() || !otherDays.values().isEmpty()) {
+            check.row(row.line(), RowEffect.CHANGE, () -> otherDays);
+        } else if (!check.hasFault(row.line())) {
+            check.fault(PartRecordFaultCode.REGISTERED_ALREADY.fault(
+                    row.line(), PartSheetColumns.CODE, row.record().subject(), ""));
+        }
+    }
+
+    /** A deviating row counts as one that can be written, until the sender has decided to leave it out. */
+    private static void planNew(ImportFileCheck check, PartSheetRow row, LotDates days) {
+        boolean isRefused = row.deviates() && !check.options().isSet(WITH_DEVIATIONS);
+        if (!isRefused || !check.options().isSet(ImportOptions.LEAVE_OUT)) {
+            check.row(row.line(), RowEffect.ADD, () -> row.describe(subject(row), days));
+        }
+        if (isRefused) {
+            row.deviations().forEach(check::fault);
+        }
+    }
+
+    private static ImportRowChange subject(PartSheetRow row) {
+        return ImportRowChange.of(BilingualText.by(
+                language -> ItemNumberRange.forPeople(row.record().subject(), Texts.in(language))));
+    }
+
+    private void note(ImportFileCheck check, PartRegistrationContext assignment, List<PartSheetRow> good) {
+        long deviating = good.stream().filter(PartSheetRow::deviates).count();
+        if (deviating > 0) {
+            check.note(LocalisableMessage.of(
+                    SUMMARY, check.rowCount(), good.size() - deviating, deviating, check.rowCount() - good.size()));
+        }
+        unitOfWork
+                .inTransaction(() -> repeatedSerialFinder.notes(assignment.product(), good))
+                .forEach(check::note);
+    }
+
+    /** Whether any item of a row has a record. */
+    private Predicate<PartSheetRow> registered(List<PartSheetRow> rows) {
+        Map<String, BitSet> known = new HashMap<>();
+        partRecordWriter
+                .registered(rows.stream().map(PartSheetRow::record).toList())
+                .forEach(span ->
+                        known.computeIfAbsent(span.ref(), ref -> new BitSet()).set(span.first(), span.last() + 1));
+        return row -> !known.getOrDefault(row.record().ref(), new BitSet())
+                .get(row.record().first(), row.record().last() + 1)
+                .isEmpty();
+    }
+
     private SaveResult write(
-            PartRegistrationContext assignment, List<PartMeasurementRecord> records, Optional<PlaceInput> where) {
-        List<PartMeasurementRecord> left =
-                records.stream().filter(registered(records).negate()).toList();
+            PartRegistrationContext assignment, List<PartSheetRow> rows, Optional<PlaceInput> where, ImportRun run) {
+        int done = 0;
+        for (List<PartSheetRow> some :
+                PartCommissioner.portions(rows, PartCommissioner.ENTRIES_MAX, PartSheetRow::pieces)) {
+            unitOfWork.inTransaction(() -> {
+                partRecordWriter.alone();
+                return run.portion(() -> writePortion(assignment, some, where));
+            });
+            done += some.size();
+            run.progress(done);
+        }
+        return SaveResult.Stored.NOTHING;
+    }
+
+    private SaveResult writePortion(
+            PartRegistrationContext assignment, List<PartSheetRow> rows, Optional<PlaceInput> where) {
+        List<PartMeasurementRecord> left = rows.stream()
+                .filter(registered(rows).negate())
+                .map(PartSheetRow::record)
+                .toList();
         return left.isEmpty()
                 ? SaveResult.Stored.NOTHING
                 : partRecordWriter

@@ -1,11 +1,11 @@
 package com.jitrace.app.supply.registration;
 
-import com.jitrace.app.supply.attachment.RecordCertificateWriter;
 import com.jitrace.app.goods.code.QuotaReservation;
 import com.jitrace.app.goods.media.MediaFileFinder;
 import com.jitrace.app.goods.recording.PartCommissioner;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.supply.attachment.RecordCertificateWriter;
 import com.jitrace.app.supply.part.PartMakerQueries;
 import com.jitrace.app.supply.part.PartMeasurementRecord;
 import com.jitrace.app.supply.part.PartRecordOrigin;
@@ -59,7 +59,8 @@ class PartRecordWriter {
             MediaFileFinder mediaFileFinder,
             PartMakerQueries partMakerQueries,
             PartRepository partRepository,
-            RecordCertificateWriter recordCertificateWriter, PartRecordCopyQueries partRecordCopyQueries) {
+            RecordCertificateWriter recordCertificateWriter,
+            PartRecordCopyQueries partRecordCopyQueries) {
         this.partCommissioner = partCommissioner;
         this.reserving = reserving;
         this.clock = clock;
@@ -102,16 +103,15 @@ class PartRecordWriter {
             List<PartMeasurementRecord> records,
             Optional<PlaceInput> where) {
         Specification demanded = assignment.specification().specification();
-        Map<String, Optional<String>> drawers = new HashMap<>();
-        List<Draft> drafts = records.stream()
-                .map(one -> drawers.computeIfAbsent(
-                                one.ref(), ref -> assignment.own() ? partMakerQueries.drawerOf(ref) : Optional.empty())
-                        .map(supplier -> entered(one, demanded, supplier, PartRecordOrigin.CUSTOMER))
-                        .orElseGet(() -> new Draft(
-                                one,
-                                one.commit(demanded, this::salt),
-                                assignment.party().id())))
-                .toList();
+        Map<String, String> makers = new HashMap<>();
+        List<Draft> drafts = new ArrayList<>();
+        for (PartMeasurementRecord one : records) {
+            String maker = makers.computeIfAbsent(one.ref(), ref -> maker(assignment, ref));
+            drafts.add(
+                    maker.equals(assignment.party().id())
+                            ? new Draft(one, one.commit(demanded, this::salt), maker)
+                            : entered(one, demanded, maker, PartRecordOrigin.CUSTOMER));
+        }
         List<PartCommissioner.Piece> pieces = drafts.stream()
                 .map(one -> new PartCommissioner.Piece(
                         one.record().ref(),
@@ -124,6 +124,12 @@ class PartRecordWriter {
         row.ifPresent(id -> keep(drafts, id, assignment.own()));
         return row.map(id ->
                 new Written(id, pieces.stream().map(PartCommissioner.Piece::doc).toList()));
+    }
+
+    /** The party that makes the parts of a batch: the author, unless that is the manufacturer and a supplier has drawn the batch. */
+    String maker(PartRegistrationContext assignment, String ref) {
+        return (assignment.own() ? partMakerQueries.drawerOf(ref) : Optional.<String>empty())
+                .orElse(assignment.party().id());
     }
 
     /** A record that the manufacturer signs for its supplier. */

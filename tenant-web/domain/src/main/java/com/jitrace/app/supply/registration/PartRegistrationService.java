@@ -2,7 +2,8 @@ package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.outcome.UnauthorisedRegion;
+import com.jitrace.app.goods.lot.LotDates;
+import com.jitrace.app.goods.lot.LotForm;
 import com.jitrace.app.goods.recording.PartCommissioner;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
@@ -19,6 +20,7 @@ import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.table.FieldFault;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,10 +42,24 @@ public class PartRegistrationService {
      * @param pieces number of pieces, in the order of the list of codes; more than one for a lot only
      * @param serial the maker's number of the piece or lot
      * @param lot the maker's number of the lot, or ""
+     * @param heat that the lot was made from, or ""
+     * @param days of the lot as they were typed, by the fields of a {@link LotForm}
      * @param certificate SHA-256 of the certificate of conformity, or ""
      */
     public record Made(
-            String code, int pieces, String serial, String lot, String certificate, MeasuredValues measured) {}
+            String code,
+            int pieces,
+            String serial,
+            String lot,
+            String heat,
+            Map<String, String> days,
+            String certificate,
+            MeasuredValues measured) {
+        /** Without a heat and without days. */
+        public Made(String code, int pieces, String serial, String lot, String certificate, MeasuredValues measured) {
+            this(code, pieces, serial, lot, "", Map.of(), certificate, measured);
+        }
+    }
 
     public sealed interface Outcome permits Registered, NotRegistered {}
 
@@ -63,6 +79,7 @@ public class PartRegistrationService {
     private final PartCommissioner partCommissioner;
     private final PartAssignmentChecker partAssignmentChecker;
     private final PartRecordWriter partRecordWriter;
+    private final SupplierLotDayRecorder supplierLotDayRecorder;
     private final CurrentUser user;
     private final PartRecordCopyQueries partRecordCopyQueries;
 
@@ -72,12 +89,14 @@ public class PartRegistrationService {
             PartCommissioner partCommissioner,
             PartAssignmentChecker partAssignmentChecker,
             PartRecordWriter partRecordWriter,
+            SupplierLotDayRecorder supplierLotDayRecorder,
             CurrentUser user,
             PartRecordCopyQueries partRecordCopyQueries) {
         this.databases = databases;
         this.partCommissioner = partCommissioner;
         this.partAssignmentChecker = partAssignmentChecker;
         this.partRecordWriter = partRecordWriter;
+        this.supplierLotDayRecorder = supplierLotDayRecorder;
         this.user = user;
         this.partRecordCopyQueries = partRecordCopyQueries;
     }
@@ -110,28 +129,30 @@ public class PartRegistrationService {
         }
         String subject =
                 item.ref() + "/" + item.index() + (made.pieces() == 1 ? "" : "-" + (item.index() + made.pieces() - 1));
-        PartRecordCheck.Result result = new PartRecordCheck(assignment.get(), 0)
-                .check(subject, typed(made), made.lot().strip());
+        PartRecordCheck.Result result = new PartRecordCheck(assignment.get(), 0).check(subject, typed(made));
         boolean refuse =
                 result.faults().stream().anyMatch(fault -> !PartRecordFaultCode.isDeviation(fault) || !withDeviations);
-        return refuse ? new NotRegistered(result.faults()) : write(who, assignment.get(), result, where);
+        return refuse ? new NotRegistered(result.faults()) : write(who, assignment.get(), result, made, where);
     }
 
     private Outcome write(
             SignedInUser who,
             PartRegistrationContext assignment,
             PartRecordCheck.Result result,
+            Made made,
             Optional<PlaceInput> where) {
         PartMeasurementRecord record = result.record().orElseThrow();
+        List<FieldFault> faults = databases.inTransaction(who.organisation(), () -> refusal(assignment, record, where));
+        if (faults.isEmpty()) {
+            faults = storeDays(who, assignment, record, made);
+        }
+        if (!faults.isEmpty()) {
+            return new NotRegistered(faults);
+        }
         return databases.inTransaction(who.organisation(), () -> {
             partRecordWriter.alone();
             if (!partRecordWriter.registered(List.of(record)).isEmpty()) {
                 return refused(record.subject(), PartRecordFaultCode.REGISTERED_ALREADY);
-            }
-            Optional<UnauthorisedRegion> uncovered = partCommissioner.uncovered(assignment.role(), where);
-            if (uncovered.isPresent()) {
-                return new NotRegistered(List.of(PartRecordFaultCode.REGION.fault(
-                        0, "", uncovered.get().region(), uncovered.get().allowedCodes())));
             }
             Optional<PartRecordWriter.Written> written =
                     partRecordWriter.write(who, assignment, List.of(record), where);
@@ -145,11 +166,49 @@ public class PartRegistrationService {
         });
     }
 
+    /** Why the record would not be written. It is asked first, so that a refused request changes no lot. */
+    private List<FieldFault> refusal(
+            PartRegistrationContext assignment, PartMeasurementRecord record, Optional<PlaceInput> where) {
+        if (!partRecordWriter.registered(List.of(record)).isEmpty()) {
+            return refused(record.subject(), PartRecordFaultCode.REGISTERED_ALREADY)
+                    .faults();
+        }
+        return partCommissioner.uncovered(assignment.role(), where).stream()
+                .map(uncovered -> PartRecordFaultCode.REGION.fault(0, "", uncovered.region(), uncovered.allowedCodes()))
+                .toList();
+    }
+
+    /** They go first, so that no part is ever recorded without its expiry. Returns why they cannot be stored. */
+    private List<FieldFault> storeDays(
+            SignedInUser who, PartRegistrationContext assignment, PartMeasurementRecord record, Made made) {
+        List<FieldFault> faults = new ArrayList<>();
+        LotDates days = new LotForm("", "", made.days()).over(LotDates.NONE, faults::add);
+        if (!faults.isEmpty() || days.equals(LotDates.NONE)) {
+            return faults;
+        } else if (record.lot().isEmpty()) {
+            return List.of(FieldFault.of(PartSheetColumns.LOT, "part.days-need-lot"));
+        }
+        String maker =
+                databases.inTransaction(who.organisation(), () -> partRecordWriter.maker(assignment, record.ref()));
+        List<SupplierLotDayPlan.Statement> stated =
+                List.of(new SupplierLotDayPlan.Statement(0, maker, record.lot(), days));
+        return databases.inTransaction(assignment.manufacturer(), () -> {
+            SupplierLotDayPlan plan =
+                    supplierLotDayRecorder.plan(assignment.product(), assignment.own(), stated, faults::add);
+            supplierLotDayRecorder.store(plan, stated);
+            return faults;
+        });
+    }
+
     private static PartRecordCheck.Typed typed(Made made) {
         Map<String, MeasuredText> cells = new LinkedHashMap<>();
         made.measured().values().forEach((name, value) -> cells.put(name, MeasuredText.of(value.text(), value.unit())));
         return new PartRecordCheck.Typed(
-                made.serial().strip(), made.certificate().strip(), cells);
+                made.serial().strip(),
+                made.lot().strip(),
+                made.heat().strip(),
+                made.certificate().strip(),
+                cells);
     }
 
     private static NotRegistered refused(String value, PartRecordFaultCode kind) {

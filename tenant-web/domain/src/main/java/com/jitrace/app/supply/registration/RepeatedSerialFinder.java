@@ -24,14 +24,14 @@ class RepeatedSerialFinder {
     }
 
     /** @param rows of parts that have no record yet */
-    List<LocalisableMessage> notes(String product, List<PartRecordFileValidator.Good> rows) {
-        List<PartRecordFileValidator.Good> numbered =
-                rows.stream().filter(row -> !row.record().serial().isEmpty()).toList();
+    List<LocalisableMessage> notes(String product, List<PartSheetRow> rows) {
+        List<PartSheetRow> numbered =
+                rows.stream().filter(PartSheetRow::hasSerial).toList();
         Set<String> used = partRepository.usedSerials(
                 product, numbered.stream().map(row -> row.record().serial()).toList());
         Map<String, Integer> firstLines = new HashMap<>();
         List<LocalisableMessage> notes = new ArrayList<>();
-        for (PartRecordFileValidator.Good row : numbered) {
+        for (PartSheetRow row : numbered) {
             String serial = row.record().serial();
             int line = row.line();
             Integer first = firstLines.putIfAbsent(serial, line);

@@ -1,12 +1,12 @@
 package com.jitrace.app.supply.registration;
 
-import com.jitrace.app.supply.attachment.RecordCertificateWriter;
 import com.jitrace.app.goods.media.MediaFileCopier;
 import com.jitrace.app.goods.unit.ShippedContents;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.supply.attachment.RecordCertificateWriter;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.sync.outbox.PreSubmitDataTransfer;
@@ -52,7 +52,8 @@ public class ShippedPartRecordCopier implements PreSubmitDataTransfer {
             MediaFileCopier mediaFileCopier,
             PartRepository partRepository,
             PartRecordCopyQueries partRecordCopyQueries,
-            RecordCertificateWriter recordCertificateWriter, OutboxRepository outboxRepository,
+            RecordCertificateWriter recordCertificateWriter,
+            OutboxRepository outboxRepository,
             UnitRepository unitRepository) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
@@ -101,7 +102,9 @@ public class ShippedPartRecordCopier implements PreSubmitDataTransfer {
                         // the files first, so that a visible record always has its certificate
                         certificates(copies).forEach(hash -> share(from, tenant, hash));
                         databases.inTransaction(tenant, () -> {
-                            recordCertificateWriter.add(copies.stream().map(PartRecordCopyQueries.Copy::record).toList());
+                            recordCertificateWriter.add(copies.stream()
+                                    .map(PartRecordCopyQueries.Copy::record)
+                                    .toList());
                             return partRecordCopyQueries.keep(copies, true);
                         });
                     }

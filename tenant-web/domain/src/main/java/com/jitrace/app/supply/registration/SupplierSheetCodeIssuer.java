@@ -16,6 +16,7 @@ import com.jitrace.app.supply.part.SupplierCodeBatchRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Issues one code for each new part of a sheet, within the supplier's allotment. Refusals are thrown as {@link RefusalRollbackException}. */
 @ApplicationScoped
@@ -49,7 +50,7 @@ class SupplierSheetCodeIssuer {
         this.supplierLabelAdopter = supplierLabelAdopter;
     }
 
-    /** Returns the name of the batch; call it before the transaction. */
+    /** Returns the name of a batch; call it before the transaction. */
     String prepare(SupplierSheetPlan plan) {
         if (plan.target().allotment().hasMarks()) {
             supplierLabelAdopter.prepare(unitOfWork.user().organisation());
@@ -63,15 +64,16 @@ class SupplierSheetCodeIssuer {
     }
 
     /** Returns the submission. */
-    long issue(SupplierSheetPlan plan, String ref) {
+    long issue(SupplierSheetPlan plan, String ref, List<PartSheetRow> rows) {
+        int pieces = rows.stream().mapToInt(PartSheetRow::pieces).sum();
         SignedInUser who = unitOfWork.user();
         SupplierSheetTarget target = plan.target();
         long left = allotmentLookup.left(target.allotment());
-        if (plan.pieces() > left) {
+        if (pieces > left) {
             throw refused("sheet.over-grant", left);
         } else if (target.allotment().hasMarks()) {
-            List<String> marks = plan.added().stream()
-                    .flatMap(row -> row.mark().stream())
+            List<String> marks = rows.stream()
+                    .flatMap(row -> Stream.ofNullable(plan.marks().get(row.line())))
                     .map(PrintedSerial::text)
                     .toList();
             supplierLabelAdopter
@@ -84,7 +86,7 @@ class SupplierSheetCodeIssuer {
                     .ifPresent(fault -> {
                         throw refused(fault.why().key(), fault.why().arguments().toArray());
                     });
-        } else if (reserving.reserveWithoutIssue(who, ref, target.part().id(), plan.pieces(), "")
+        } else if (reserving.reserveWithoutIssue(who, ref, target.part().id(), pieces, "")
                 instanceof CodeOrderService.NotOrdered not) {
             throw refused(not.code(), not.argument());
         } else {
@@ -93,7 +95,7 @@ class SupplierSheetCodeIssuer {
                     ref,
                     codeIssueJob.unissued(who.organisation(), ref).orElseThrow().tree());
         }
-        supplierCodeBatchRepository.addDraw(target.allotment(), ref, plan.pieces(), who.accountId(), unitOfWork.now());
+        supplierCodeBatchRepository.addDraw(target.allotment(), ref, pieces, who.accountId(), unitOfWork.now());
         return codeBatchRepository.submission(ref);
     }
 

@@ -2,167 +2,181 @@ package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.ScannedLabelText;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportRowChange;
+import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.supply.attachment.AttachmentService;
 import com.jitrace.app.supply.attachment.ItemAttachedFileReader;
-import com.jitrace.app.supply.hold.SupplierLotRepository;
-import com.jitrace.app.supply.part.PartMeasurementRecord;
-import com.jitrace.app.supply.part.PartRecordOrigin;
 import com.jitrace.app.supply.part.StoredPartRecord;
+import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.LocalisableMessage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Compares the rows of a supplier's sheet with the stored parts, so that a sheet may repeat earlier rows. It stores nothing. */
 @ApplicationScoped
 class SupplierSheetPlanner {
+    /** A stored record that no row of the sheet has repeated yet. */
+    private record Known(StoredPartRecord stored, MeasuredValues measured, boolean isSentBack) {
+        boolean isSameAs(PartSheetRow row) {
+            return row.pieces() == stored.last() - stored.first() + 1
+                    && measured.equals(row.record().measured());
+        }
+    }
+
     private final UnitOfWork unitOfWork;
     private final SupplierSheetRecordReader supplierSheetRecordReader;
+    private final SupplierLotDayRecorder supplierLotDayRecorder;
     private final CodeLookup codeLookup;
     private final ItemAttachedFileReader itemAttachedFileReader;
-    private final SupplierLotRepository supplierLotRepository;
 
     @Inject
     SupplierSheetPlanner(
             UnitOfWork unitOfWork,
             SupplierSheetRecordReader supplierSheetRecordReader,
+            SupplierLotDayRecorder supplierLotDayRecorder,
             CodeLookup codeLookup,
-            ItemAttachedFileReader itemAttachedFileReader,
-            SupplierLotRepository supplierLotRepository) {
-        this.supplierLotRepository = supplierLotRepository;
-        this.supplierSheetRecordReader = supplierSheetRecordReader;
+            ItemAttachedFileReader itemAttachedFileReader) {
         this.unitOfWork = unitOfWork;
+        this.supplierSheetRecordReader = supplierSheetRecordReader;
+        this.supplierLotDayRecorder = supplierLotDayRecorder;
         this.codeLookup = codeLookup;
         this.itemAttachedFileReader = itemAttachedFileReader;
     }
 
     SupplierSheetPlan plan(
-            ImportFileCheck check, SupplierSheetTarget target, String order, List<SupplierSheetRow> rows) {
+            ImportFileCheck check,
+            SupplierSheetTarget target,
+            String order,
+            List<PartSheetRow> rows,
+            Map<Integer, PrintedSerial> marks) {
         rows.stream()
                 .filter(row -> ScannedLabelText.code(row.record().serial())
                         .flatMap(codeLookup::locate)
                         .isPresent())
                 .forEach(row -> check.fault(fault(row, "sheet.has-code")));
-        SupplierSheetPlan plan = new SupplierSheetPlan(
-                target,
-                order,
-                new ArrayList<>(),
-                new ArrayList<>(),
-                new ArrayList<>(),
-                new HashMap<>(),
-                new ArrayList<>());
         return unitOfWork.inTransaction(() -> {
-            Map<SupplierSheetRow.Key, StoredPartRecord> known = supplierSheetRecordReader.known(target, rows);
-            Set<PrintedSerial> taken =
-                    supplierSheetRecordReader.takenMarks(unitOfWork.user().organisation(), rows);
-            Set<String> knownSerials = known.keySet().stream()
-                    .map(SupplierSheetRow.Key::serial)
-                    .filter(serial -> !serial.isEmpty())
-                    .collect(Collectors.toSet());
-            SupplierSheetLotPlanner lots = lots(check, plan, rows);
-            plan.lotDays().putAll(lots.changes());
-            for (SupplierSheetRow row : rows) {
-                StoredPartRecord stored = known.get(row.key());
-                if (stored != null) {
-                    planKnown(check, plan, row, stored, lots);
-                } else if (row.mark().filter(taken::contains).isPresent()) {
-                    check.fault(fault(row, "sheet.mark-taken"));
-                } else {
-                    if (knownSerials.contains(row.record().serial())) {
-                        check.noteOnce(LocalisableMessage.of("sheet.other-lot", row.line()));
-                    }
-                    plan.added().add(row);
-                    check.row(
-                            row.line(),
-                            ImportRowChange.RowEffect.ADD,
-                            () -> describe(row)
-                                    .withAll(
-                                            Map.of(),
-                                            lots.after(row.record().lot()).texts()));
-                }
-            }
+            SupplierLotDayPlan days = supplierLotDayRecorder.plan(
+                    target.part().id(),
+                    order.isEmpty(),
+                    rows.stream().map(row -> row.daysOf(target.supplier())).toList(),
+                    check::fault);
+            SupplierSheetPlan plan = new SupplierSheetPlan(
+                    target,
+                    order,
+                    rows,
+                    marks,
+                    days,
+                    new ArrayList<>(),
+                    new ArrayList<>(),
+                    new ArrayList<>(),
+                    new ArrayList<>());
+            planRows(check, plan);
             return plan;
         });
     }
 
-    private SupplierSheetLotPlanner lots(ImportFileCheck check, SupplierSheetPlan plan, List<SupplierSheetRow> rows) {
-        SupplierSheetLotPlanner lots = new SupplierSheetLotPlanner(
-                check,
-                supplierLotRepository.find(
-                        plan.target().supplier(),
-                        plan.target().part().id(),
-                        rows.stream().map(row -> row.record().lot()).collect(Collectors.toSet())),
-                plan.enteredBy() == PartRecordOrigin.CUSTOMER);
-        rows.forEach(lots::add);
-        return lots;
+    private void planRows(ImportFileCheck check, SupplierSheetPlan plan) {
+        Map<SupplierSheetRecordReader.Key, List<Known>> known = new HashMap<>();
+        supplierSheetRecordReader
+                .known(plan.target(), plan.rows())
+                .forEach((key, records) -> known.put(key, read(records)));
+        Set<PrintedSerial> taken = supplierSheetRecordReader.taken(
+                unitOfWork.user().organisation(), plan.marks().values());
+        Set<String> knownSerials = known.keySet().stream()
+                .map(SupplierSheetRecordReader.Key::serial)
+                .collect(Collectors.toSet());
+        Set<String> knownLots = supplierSheetRecordReader.recordedLots(plan.target(), plan.rows());
+        for (PartSheetRow row : plan.rows()) {
+            List<Known> candidates = known.get(SupplierSheetRecordReader.Key.of(row));
+            if (candidates != null) {
+                planRepeated(check, plan, row, candidates);
+            } else if (plan.marks().containsKey(row.line())
+                    && taken.contains(plan.marks().get(row.line()))) {
+                check.fault(fault(row, "sheet.mark-taken"));
+            } else {
+                if (row.hasSerial() && knownSerials.contains(row.record().serial())) {
+                    check.noteOnce(LocalisableMessage.of("sheet.other-lot", row.line()));
+                } else if (!row.hasSerial() && knownLots.contains(row.record().lot())) {
+                    check.noteOnce(LocalisableMessage.of("sheet.lot-further", row.line()));
+                }
+                plan.added().add(row);
+                LotDates days = plan.days().after(row.daysOf(plan.target().supplier()));
+                check.row(row.line(), RowEffect.ADD, () -> row.describe(subject(row), days));
+            }
+        }
     }
 
-    private void planKnown(
-            ImportFileCheck check,
-            SupplierSheetPlan plan,
-            SupplierSheetRow row,
-            StoredPartRecord stored,
-            SupplierSheetLotPlanner lots) {
-        PartMeasurementRecord before = supplierSheetRecordReader.read(stored);
-        String certificate = row.record().certificate();
-        boolean sentBack = stored.entered().isPresent()
-                && !supplierSheetRecordReader.sentBack(stored).isEmpty();
-        boolean same =
-                before.measured().equals(row.record().measured()) && row.pieces() == stored.last() - stored.first() + 1;
-        if (!same && !sentBack) {
-            check.fault(fault(row, row.record().serial().isEmpty() ? "sheet.lot-recorded" : "sheet.other-values"));
+    /** Of boxes that look alike, a row means first one that was sent back. */
+    private List<Known> read(List<StoredPartRecord> records) {
+        return records.stream()
+                .map(stored -> new Known(
+                        stored,
+                        supplierSheetRecordReader.read(stored).measured(),
+                        stored.entered().isPresent()
+                                && !supplierSheetRecordReader.sentBack(stored).isEmpty()))
+                .sorted(Comparator.comparing(one -> !one.isSentBack()))
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    /**
+     * Each row takes one stored record. A box without a number is recognised by its lot, quantity and values. One that fits no record may be a
+     * correction as well as a further delivery, so it is refused.
+     */
+    private void planRepeated(ImportFileCheck check, SupplierSheetPlan plan, PartSheetRow row, List<Known> candidates) {
+        Optional<Known> match = candidates.stream()
+                .filter(one -> one.isSameAs(row))
+                .findFirst()
+                .or(() -> candidates.stream().filter(Known::isSentBack).findFirst());
+        if (match.isEmpty()) {
+            check.fault(fault(row, row.hasSerial() ? "sheet.other-values" : "sheet.lot-recorded"));
             return;
         }
-        ImportRowChange change = ImportRowChange.of(name(row))
-                .withAll(
-                        lots.before(stored.lot()).texts(),
-                        lots.after(stored.lot()).texts());
+        candidates.remove(match.get());
+        StoredPartRecord stored = match.get().stored();
+        ImportRowChange change =
+                plan.days().describe(subject(row), row.daysOf(plan.target().supplier()));
         if (!change.values().isEmpty()) {
             plan.redated().add(stored);
         }
-        if (sentBack) {
+        if (match.get().isSentBack()) {
             plan.deliveredAgain().add(stored);
             change = change.with("status", BilingualText.of("sheet.again"));
             check.noteOnce(LocalisableMessage.of("sheet.again-how"));
         }
+        String certificate = row.record().certificate();
         if (!certificate.isEmpty()
-                && !certificate.equals(before.certificate())
+                && !certificate.equals(stored.certificate())
                 && !itemAttachedFileReader.isAttached(certificate, stored)) {
-            plan.certificates().add(new SupplierSheetPlan.LateCertificate(row, stored));
-            change = change.with(SupplierSheetColumns.CERTIFICATE, row.fileName());
+            plan.certificates().add(new AttachmentService.LateCertificate(stored, certificate, row.fileName()));
+            change = change.with(PartSheetColumns.CERTIFICATE, row.fileName());
         }
-        if (change.values().isEmpty() && row.record().serial().isEmpty()) {
+        if (change.values().isEmpty() && !row.hasSerial()) {
             check.noteOnce(LocalisableMessage.of("sheet.lot-repeated", row.line()));
         }
         check.row(row.line(), false, change);
     }
 
-    private static FieldFault fault(SupplierSheetRow row, String key) {
-        return FieldFault.of(SupplierSheetColumns.SERIAL, key).inLine(row.line());
+    private static FieldFault fault(PartSheetRow row, String key) {
+        return FieldFault.of(row.hasSerial() ? PartSheetColumns.SERIAL : PartSheetColumns.BOX, key)
+                .inLine(row.line());
     }
 
-    private static String name(SupplierSheetRow row) {
-        return row.record().serial().isEmpty()
-                ? row.record().lot()
-                : row.record().serial();
-    }
-
-    private static ImportRowChange describe(SupplierSheetRow row) {
-        return ImportRowChange.of(name(row))
-                .with(SupplierSheetColumns.LOT, row.record().lot())
-                .with(SupplierSheetColumns.HEAT, row.record().heat())
-                .with(SupplierSheetColumns.QUANTITY, row.pieces() == 1 ? "" : String.valueOf(row.pieces()))
-                .with(SupplierSheetColumns.CERTIFICATE, row.fileName())
-                .withAll(Map.of(), PartRecordImporter.shown(row.record().measured()));
+    private static ImportRowChange subject(PartSheetRow row) {
+        return ImportRowChange.of(
+                row.hasSerial() ? row.record().serial() : row.record().lot());
     }
 }

@@ -14,6 +14,8 @@ import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.IndexRanges;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,6 +24,14 @@ import java.util.stream.Collectors;
 /** Reads what is stored of the parts in a sheet, in the manufacturer's open database. */
 @Dependent
 class SupplierSheetRecordReader {
+    /** What tells a supplier's parts of one part number apart. */
+    record Key(String serial, String lot, String heat) {
+        static Key of(PartSheetRow row) {
+            return new Key(
+                    row.record().serial(), row.record().lot(), row.record().heat());
+        }
+    }
+
     private final ReadModelQueries readModelQueries;
     private final SupplierLabelAdopter supplierLabelAdopter;
     private final PartMakerQueries partMakerQueries;
@@ -39,28 +49,41 @@ class SupplierSheetRecordReader {
         this.partRepository = partRepository;
     }
 
-    Map<SupplierSheetRow.Key, StoredPartRecord> known(SupplierSheetTarget target, List<SupplierSheetRow> rows) {
-        Map<Boolean, List<SupplierSheetRow.Key>> keys = rows.stream()
-                .map(SupplierSheetRow::key)
-                .collect(Collectors.partitioningBy(key -> key.serial().isEmpty()));
+    /** The records that these rows may repeat, oldest first. Only boxes without a number share a key. */
+    Map<Key, List<StoredPartRecord>> known(SupplierSheetTarget target, List<PartSheetRow> rows) {
+        List<Key> keys = rows.stream().map(Key::of).distinct().toList();
         return partMakerQueries
                 .records(
                         target.supplier(),
                         target.part().id(),
-                        keys.getOrDefault(false, List.of()).stream()
-                                .map(SupplierSheetRow.Key::serial)
+                        keys.stream()
+                                .map(Key::serial)
+                                .filter(serial -> !serial.isEmpty())
+                                .distinct()
                                 .toList(),
-                        keys.getOrDefault(true, List.of()).stream()
-                                .map(SupplierSheetRow.Key::lot)
+                        keys.stream()
+                                .filter(key -> key.serial().isEmpty())
+                                .map(Key::lot)
                                 .toList())
                 .stream()
-                .collect(Collectors.toMap(SupplierSheetRow.Key::of, stored -> stored, (first, other) -> first));
+                .sorted(Comparator.comparingLong(StoredPartRecord::writtenAt).thenComparingInt(StoredPartRecord::first))
+                .collect(Collectors.groupingBy(stored -> new Key(stored.serial(), stored.lot(), stored.heat())));
     }
 
-    /** Those marks of the rows that name an item already. */
-    Set<PrintedSerial> takenMarks(OrganisationId brand, List<SupplierSheetRow> rows) {
-        return supplierLabelAdopter.taken(
-                brand, rows.stream().flatMap(row -> row.mark().stream()).collect(Collectors.toSet()));
+    /** Of the rows without a serial, the lots that have records already. */
+    Set<String> recordedLots(SupplierSheetTarget target, List<PartSheetRow> rows) {
+        return partMakerQueries.recordedLots(
+                target.supplier(),
+                target.part().id(),
+                rows.stream()
+                        .filter(row -> !row.hasSerial())
+                        .map(row -> row.record().lot())
+                        .collect(Collectors.toSet()));
+    }
+
+    /** Those of these marks that name an item already. */
+    Set<PrintedSerial> taken(OrganisationId brand, Collection<PrintedSerial> marks) {
+        return supplierLabelAdopter.taken(brand, Set.copyOf(marks));
     }
 
     PartMeasurementRecord read(StoredPartRecord stored) {

@@ -3,12 +3,13 @@ package com.jitrace.app.supply.registration;
 import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RefusalRollbackException;
+import com.jitrace.app.goods.recording.PartCommissioner;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.hold.SupplierLotRepository;
+import com.jitrace.app.supply.attachment.AttachmentService;
 import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.table.SaveResult;
@@ -19,6 +20,7 @@ import com.jitrace.chain.entry.ShipStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +37,7 @@ class SupplierSheetWriter {
     private final SupplierSheetCodeIssuer supplierSheetCodeIssuer;
     private final SupplierSheetRepository sheets;
     private final EventPublisher eventPublisher;
-    private final SupplierLotRepository supplierLotRepository;
+    private final SupplierLotDayRecorder supplierLotDayRecorder;
 
     @Inject
     SupplierSheetWriter(
@@ -47,8 +49,8 @@ class SupplierSheetWriter {
             SupplierSheetCodeIssuer supplierSheetCodeIssuer,
             SupplierSheetRepository sheets,
             EventPublisher eventPublisher,
-            SupplierLotRepository supplierLotRepository) {
-        this.supplierLotRepository = supplierLotRepository;
+            SupplierLotDayRecorder supplierLotDayRecorder) {
+        this.supplierLotDayRecorder = supplierLotDayRecorder;
         this.organisationDirectory = organisationDirectory;
         this.supplierSheetRecordReader = supplierSheetRecordReader;
         this.partRecordWriter = partRecordWriter;
@@ -61,7 +63,12 @@ class SupplierSheetWriter {
 
     /** @param piecesMax of all sheets of the plan's order, if it has one */
     SaveResult write(SupplierSheetPlan plan, long piecesMax, ImportRun run) {
-        String ref = supplierSheetCodeIssuer.prepare(plan);
+        // the chain takes the parts of one batch together, so a sheet of several days gets several
+        Map<String, List<PartSheetRow>> batches = new LinkedHashMap<>();
+        for (List<PartSheetRow> rows :
+                PartCommissioner.portions(plan.added(), PartSheetColumns.ROWS_MAX, PartSheetRow::pieces)) {
+            batches.put(supplierSheetCodeIssuer.prepare(plan), rows);
+        }
         String brand = organisationDirectory.brandParty(unitOfWork.user().organisation());
         try {
             return unitOfWork.inTransaction(() -> {
@@ -70,21 +77,21 @@ class SupplierSheetWriter {
                     List<Long> submissions =
                             new ArrayList<>(deliverAgain(unitOfWork.user(), brand, plan.deliveredAgain()));
                     if (!plan.added().isEmpty()) {
-                        submissions.add(add(plan, ref, piecesMax));
+                        submissions.addAll(add(plan, batches, piecesMax));
                     }
-                    supplierLotRepository.store(
-                            plan.target().supplier(), plan.target().part().id(), plan.lotDays());
+                    supplierLotDayRecorder.store(
+                            plan.days(),
+                            plan.rows().stream()
+                                    .map(row -> row.daysOf(plan.target().supplier()))
+                                    .toList());
                     long changed = Stream.concat(
                                     Stream.concat(plan.deliveredAgain().stream(), plan.redated().stream()),
-                                    plan.certificates().stream().map(SupplierSheetPlan.LateCertificate::stored))
+                                    plan.certificates().stream().map(AttachmentService.LateCertificate::record))
                             .map(StoredPartRecord::commitment)
                             .distinct()
                             .count();
                     return new SaveResult.Stored(
-                            plan.added().isEmpty() ? List.of() : List.of(ref),
-                            plan.added().size(),
-                            (int) changed,
-                            submissions);
+                            List.copyOf(batches.keySet()), plan.added().size(), (int) changed, submissions);
                 });
             });
         } catch (RefusalRollbackException e) {
@@ -94,7 +101,7 @@ class SupplierSheetWriter {
         }
     }
 
-    private long add(SupplierSheetPlan plan, String ref, long piecesMax) {
+    private List<Long> add(SupplierSheetPlan plan, Map<String, List<PartSheetRow>> batches, long piecesMax) {
         SupplierSheetTarget target = plan.target();
         if (isAnyStored(plan)) {
             throw SupplierSheetCodeIssuer.refused("sheet.meanwhile");
@@ -103,13 +110,28 @@ class SupplierSheetWriter {
                         > piecesMax) {
             throw SupplierSheetCodeIssuer.refused("sheet.over-order", piecesMax);
         }
-        long issue = supplierSheetCodeIssuer.issue(plan, ref);
-        addRecords(plan, ref, issue);
+        List<Long> issues = new ArrayList<>();
+        batches.forEach((ref, rows) -> issues.add(addBatch(plan, ref, rows)));
+        return issues;
+    }
+
+    /** Returns the submission of the batch, without which its records do not count. */
+    private long addBatch(SupplierSheetPlan plan, String ref, List<PartSheetRow> rows) {
+        SupplierSheetTarget target = plan.target();
+        long issue = supplierSheetCodeIssuer.issue(plan, ref, rows);
+        List<PartRecordWriter.Draft> drafts = new ArrayList<>();
+        int pieces = 0;
+        for (PartSheetRow row : rows) {
+            drafts.add(partRecordWriter.entered(
+                    row.at(ref, pieces).record(), target.specification(), target.supplier(), plan.enteredBy()));
+            pieces += row.pieces();
+        }
+        partRecordWriter.keep(drafts, issue, true);
         sheets.add(new SupplierSheet(
                 ref,
                 target.supplier(),
                 target.part().id(),
-                plan.pieces(),
+                pieces,
                 target.allotment().hasMarks(),
                 plan.order(),
                 unitOfWork.user().displayName(),
@@ -124,24 +146,9 @@ class SupplierSheetWriter {
 
     /** Whether any part that the plan adds has been stored since it was made. */
     private boolean isAnyStored(SupplierSheetPlan plan) {
-        Map<SupplierSheetRow.Key, StoredPartRecord> known =
+        Map<SupplierSheetRecordReader.Key, List<StoredPartRecord>> known =
                 supplierSheetRecordReader.known(plan.target(), plan.added());
-        return plan.added().stream().map(SupplierSheetRow::key).anyMatch(known::containsKey);
-    }
-
-    /** @param issue the submission of the batch, without which the records do not count */
-    private void addRecords(SupplierSheetPlan plan, String ref, long issue) {
-        List<PartRecordWriter.Draft> drafts = new ArrayList<>();
-        int first = 0;
-        for (SupplierSheetRow row : plan.added()) {
-            drafts.add(partRecordWriter.entered(
-                    row.record().about(ref, first, first + row.pieces() - 1),
-                    plan.target().specification(),
-                    plan.target().supplier(),
-                    plan.enteredBy()));
-            first += row.pieces();
-        }
-        partRecordWriter.keep(drafts, issue, true);
+        return plan.added().stream().map(SupplierSheetRecordReader.Key::of).anyMatch(known::containsKey);
     }
 
     /** Puts parts that were sent back on their way to the gate again; their supplier has recorded no receipt. Returns the submissions. */

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PartRecordCheckTest {
     private static PartRecordCheck.Result check(String serial, String certificate, Map<String, MeasuredText> cells) {
         return new PartRecordCheck(SomeParts.shaft(), SomeParts.PRODUCT, 3)
-                .check("ABCDE/17", new PartRecordCheck.Typed(serial, certificate, cells));
+                .check("ABCDE/17", new PartRecordCheck.Typed(serial, serial, "", certificate, cells));
     }
 
     private static Map<String, MeasuredText> cells(String length) {
@@ -36,13 +37,7 @@ class PartRecordCheckTest {
         assertThat(check(
                         "",
                         "",
-                        Map.of(
-                                "Length (mm)",
-                                MeasuredText.of("10", ""),
-                                "HARDNESS",
-                                MeasuredText.of("60", "[HRC]"),
-                                "item",
-                                MeasuredText.of("0", ""))))
+                        Map.of("Length (mm)", MeasuredText.of("10", ""), "HARDNESS", MeasuredText.of("60", "[HRC]"))))
                 .isEqualTo(check("", "", cells("10")));
         assertThat(check("", "", cells("1 cm"))).isEqualTo(check("", "", cells("10")));
         assertThat(check("", "", cells("500,125")).record())
@@ -62,7 +57,7 @@ class PartRecordCheckTest {
         assertThat(new PartRecordCheck(power, SomeParts.PRODUCT, 1)
                         .check(
                                 "ABCDE/17",
-                                new PartRecordCheck.Typed("", "", Map.of("power", MeasuredText.of("5", "MW"))))
+                                new PartRecordCheck.Typed("", "", "", "", Map.of("power", MeasuredText.of("5", "MW"))))
                         .faults())
                 .extracting(PartRecordCheckTest::codeOf)
                 .containsExactly(PartRecordFaultCode.WRONG_UNIT);
@@ -71,9 +66,7 @@ class PartRecordCheckTest {
     @Test
     void blanksThatCannotBeTypedAreSpacesInSerialAndLot() {
         for (String typed : List.of("A 7", "A\u00A07", "A\t7", "A\r\n7")) {
-            PartMeasurementRecord record = check(typed, "", Map.of("lot", MeasuredText.of(typed, "")))
-                    .record()
-                    .orElseThrow();
+            PartMeasurementRecord record = check(typed, "", Map.of()).record().orElseThrow();
             assertThat(List.of(record.serial(), record.lot())).containsOnly("A 7");
         }
     }
@@ -129,18 +122,14 @@ class PartRecordCheckTest {
     }
 
     @Test
-    void aDecimalCommaIsStoredAsAPointAndAColumnNamedLotIsTheLot() {
-        PartRecordCheck.Result result = new PartRecordCheck(SomeParts.shaft(), SomeParts.PRODUCT, 1)
-                .check(
-                        "ABCDE/17",
-                        new PartRecordCheck.Typed(
-                                "S-1",
-                                "",
-                                Map.of("length", MeasuredText.of("10,05", "mm"), "Lot", MeasuredText.of("L-7", ""))));
-        PartMeasurementRecord record = result.record().orElseThrow();
-        assertThat(record.measured().values())
-                .containsExactly(Map.entry("length", new MeasuredValues.Value("10.05", "mm")));
-        assertThat(List.of(record.serial(), record.lot())).containsExactly("S-1", "L-7");
+    void aHeatStandsBesideItsLotOrInItsPlace() {
+        assertThat(Stream.of("L-7", "")
+                        .map(lot -> new PartRecordCheck(SomeParts.shaft(), SomeParts.PRODUCT, 1)
+                                .check("ABCDE/17", new PartRecordCheck.Typed("S-1", lot, "H9", "", cells("10")))
+                                .record()
+                                .orElseThrow())
+                        .map(record -> record.lot() + "|" + record.heat()))
+                .containsExactly("L-7|H9", "H9|");
     }
 
     @ParameterizedTest
@@ -159,7 +148,9 @@ class PartRecordCheckTest {
                 List.of(SomeParts.number("moisture", "%", limit[0], limit[1], limit[2], false)), List.of());
 
         PartRecordCheck.Result result = new PartRecordCheck(moisture, SomeParts.PRODUCT, 1)
-                .check("ABCDE/17", new PartRecordCheck.Typed("", "", Map.of("moisture", MeasuredText.of(typed, "%"))));
+                .check(
+                        "ABCDE/17",
+                        new PartRecordCheck.Typed("", "", "", "", Map.of("moisture", MeasuredText.of(typed, "%"))));
 
         assertThat(result.record().orElseThrow().measured().value("moisture").map(MeasuredValues.Value::text))
                 .isEqualTo(Optional.ofNullable(recorded));

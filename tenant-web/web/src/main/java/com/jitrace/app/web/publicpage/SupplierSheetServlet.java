@@ -3,7 +3,7 @@ package com.jitrace.app.web.publicpage;
 import com.jitrace.app.limit.NoFreeSlotException;
 import com.jitrace.app.supply.purchasing.SupplierSheetUploadService;
 import com.jitrace.app.supply.purchasing.SupplierUploadLinkService;
-import com.jitrace.app.supply.registration.SupplierSheetColumns;
+import com.jitrace.app.supply.registration.PartSheetColumns;
 import com.jitrace.app.sync.chainstatus.ChainUnavailableException;
 import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.SaveResult;
@@ -54,7 +54,7 @@ public class SupplierSheetServlet extends HttpServlet {
             response.setContentType("text/csv; charset=utf-8");
             response.setHeader("Content-Disposition", "attachment; filename=\"parts.csv\"");
             response.getOutputStream()
-                    .write(SupplierSheetColumns.template(link.get().target().specification(), false, texts));
+                    .write(PartSheetColumns.template(link.get().target().specification(), false, texts));
         } else {
             show(request, response, texts, link, List.of(), List.of());
         }

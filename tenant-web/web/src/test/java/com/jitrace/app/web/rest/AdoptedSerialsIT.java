@@ -223,6 +223,23 @@ class AdoptedSerialsIT {
     }
 
     @Test
+    void aHeadingOrASignatureBecomesNoItem() {
+        String[] report = {"serial", "Line A", "H-1001", "第二批", "H-1002", "合计", "检验员：张三"};
+        long before = codesLeft();
+        assertThat(BRAND.user
+                        .csv("adoptions/lists?alone=true&gtin=" + gtin, report)
+                        .faults())
+                .containsExactly("serials.no-serial");
+        assertThat(BRAND.user
+                        .csv("adoptions/imports?alone=true&gtin=" + gtin, report)
+                        .expect(200)
+                        .text())
+                .contains("left out (2, 4)", "left out (6, 7)");
+        APPLICATION.settleAndPublish();
+        assertThat(codesLeft()).isEqualTo(before - 2);
+    }
+
+    @Test
     void aLongListWithADuplicateNamesItsRowAndLeavesNothing() {
         BRAND.adopted(gtin, Body.EMPTY, List.of("C"));
         long before = codesLeft();

@@ -175,9 +175,13 @@ class AttachmentsIT {
         String row = "W-1," + heat + ",12,";
         silent.enter(row + "wrong.pdf", "W-2," + heat + ",12,");
         BRAND.user
-                .send("DELETE", "attachments/" + certificateOfRecords(BRAND.admin, heat).getString("id"))
+                .send(
+                        "DELETE",
+                        "attachments/" + certificateOfRecords(BRAND.admin, heat).getString("id"))
                 .expect(204);
-        assertThat(silent.enter(row + "wrong.pdf", "W-2," + heat + ",12,wrong.pdf").getInt("changed")).isZero();
+        assertThat(silent.enter(row + "wrong.pdf", "W-2," + heat + ",12,wrong.pdf")
+                        .getInt("changed"))
+                .isZero();
         TestGate gate = TestGate.open(BRAND, silent.part());
         TestGate.assertDecision(gate.scan("W-1"), "QUARANTINE", "AGAINST_RULE");
         assertThat(silent.enter(row + "right.pdf").getInt("changed")).isOne();
@@ -215,15 +219,10 @@ class AttachmentsIT {
     }
 
     @Test
-    void theHeatInASheetOfPartsIsTheirLotAndBesideALotItIsAskedAbout() {
+    void theHeatBesideALotInASheetOfPartsFindsItsCertificate() {
         String row = "\n" + castings.code(0) + ",10," + heat;
-        assertThat(FOUNDRY.supplier
-                        .csv("partrecords/imports", "code,length [mm],炉号,批号,finish" + row + ",L1,matt")
-                        .text())
-                .contains("ignore=炉号");
-
         JsonObject run = FOUNDRY.supplier
-                .csv("partrecords/imports", "code,length [mm],炉号" + row)
+                .csv("partrecords/imports", "code,length [mm],炉号,批号" + row + ",L1")
                 .expect(201)
                 .object();
         FOUNDRY.supplier

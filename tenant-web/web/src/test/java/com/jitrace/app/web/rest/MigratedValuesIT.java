@@ -52,6 +52,21 @@ class MigratedValuesIT {
     }
 
     @Test
+    void theCertificatesOfEarlierRecordsAreListedAndCanBeWithdrawn() throws IOException {
+        TestFoundry foundry = TestFoundry.listed(BRAND, true, "PIECE");
+        foundry.enter("M-1,炉7,12,old.pdf", "M-2,炉7,12,old.pdf", "M-3,,12,old.pdf", "M-4,H8,12,");
+        List<String> ids = texts("SELECT id FROM attachment ORDER BY id");
+        execute(Sql.of("DELETE FROM attachment"));
+
+        execute(Sql.of(
+                statementWith("INSERT", Files.readString(MIGRATIONS.resolve("V285__certificates_of_records.sql")))
+                        .replaceAll("--.*", "")));
+
+        assertThat(texts("SELECT id FROM attachment ORDER BY id")).hasSize(2).isEqualTo(ids);
+        BRAND.admin.send("DELETE", "attachments/" + ids.getFirst()).expect(204);
+    }
+
+    @Test
     void notificationsLeadToThePresentPages() throws IOException {
         for (String page : List.of("approvals.xhtml", "tiers.xhtml?id=7", "catalogue.xhtml", "jobs.xhtml")) {
             execute(Sql.of(

@@ -387,7 +387,10 @@ class SupplierSheetsIT {
                     .text()
                     .strip();
             assertThat(maker.supplier
-                            .csv("partrecords/imports", header, supply.parts().code(0) + ",S1,L1,,10,matt")
+                            .csv(
+                                    "partrecords/imports",
+                                    header,
+                                    supply.parts().code(0) + ",S1,L1,H1,2027-01-02,2099-01-01,,10,matt")
                             .expect(201)
                             .object()
                             .getInt("good"))

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.supplier;
 
+import com.jitrace.app.goods.lot.LotForm;
 import com.jitrace.app.goods.media.MediaUploadService;
 import com.jitrace.app.supply.part.PartFileService;
 import com.jitrace.app.supply.part.SupplierPartNumberService;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Lets a supplier register one part with its measured values. The part number is in the address. */
@@ -41,6 +43,10 @@ public class PartRecordsPage {
     private String code = "";
     private String serial = "";
     private String lot = "";
+    private String heat = "";
+    private String made = "";
+    private String expires = "";
+    private String bestbefore = "";
     private String certificate = "";
     private int pieces = 1;
     private boolean withDeviations;
@@ -178,7 +184,15 @@ public class PartRecordsPage {
             }
         }
         PartRegistrationService.Outcome result = partRegistrationService.register(
-                new PartRegistrationService.Made(code, pieces, serial, lot, certificate, new MeasuredValues(measured)),
+                new PartRegistrationService.Made(
+                        code,
+                        pieces,
+                        serial,
+                        lot,
+                        heat,
+                        Map.of(LotForm.MADE, made, LotForm.EXPIRES, expires, LotForm.BEST_BEFORE, bestbefore),
+                        certificate,
+                        new MeasuredValues(measured)),
                 place.where(),
                 withDeviations);
         if (result instanceof PartRegistrationService.NotRegistered not) {
@@ -193,7 +207,10 @@ public class PartRecordsPage {
     }
 
     private void tell(FieldFault fault) {
-        String where = consolePageContext.items(fault.field().isEmpty() ? fault.value() : fault.field());
+        String where =
+                Set.of(LotForm.MADE, LotForm.EXPIRES, LotForm.BEST_BEFORE).contains(fault.field())
+                        ? consolePageContext.say("table.field." + fault.field())
+                        : consolePageContext.items(fault.field().isEmpty() ? fault.value() : fault.field());
         consolePageContext.refuse((where.isEmpty() ? "" : where + ": ")
                 + consolePageContext.say(
                         fault.why().key(), fault.why().arguments().toArray()));
@@ -233,6 +250,38 @@ public class PartRecordsPage {
 
     public void setLot(@Nullable String lot) {
         this.lot = lot == null ? "" : lot;
+    }
+
+    public String getHeat() {
+        return heat;
+    }
+
+    public void setHeat(@Nullable String heat) {
+        this.heat = heat == null ? "" : heat;
+    }
+
+    public String getMade() {
+        return made;
+    }
+
+    public void setMade(@Nullable String made) {
+        this.made = made == null ? "" : made;
+    }
+
+    public String getExpires() {
+        return expires;
+    }
+
+    public void setExpires(@Nullable String expires) {
+        this.expires = expires == null ? "" : expires;
+    }
+
+    public String getBestbefore() {
+        return bestbefore;
+    }
+
+    public void setBestbefore(@Nullable String bestbefore) {
+        this.bestbefore = bestbefore == null ? "" : bestbefore;
     }
 
     public String getSerial() {

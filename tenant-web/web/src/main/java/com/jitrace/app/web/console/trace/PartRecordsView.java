@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.trace;
 
-import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.supply.part.PartFileService;
 import com.jitrace.app.supply.part.PartRecordViewService;
 import com.jitrace.app.supply.source.PartSource;

@@ -6,7 +6,9 @@ import com.jitrace.app.supply.attachment.FileAttachment;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-@Schema(name = "AttachmentAnswer", description = "A file on items, a lot or a heat, or the certificate that the records of a supplier's lot name")
+@Schema(
+        name = "AttachmentAnswer",
+        description = "A file on items, a lot or a heat, or the certificate that the records of a supplier's lot name")
 public record AttachmentResponse(
         @Schema(description = "The doc of its note on the chain, if it has one")
         String id,
@@ -33,9 +35,13 @@ public record AttachmentResponse(
 
         Optional<Long> withdrawnAt) {
     public record RecordsOfLot(
-            @Schema(description = "The party that made the parts") String maker,
+            @Schema(description = "The party that made the parts")
+            String maker,
+
             String product,
-            @Schema(description = "The maker's number, or empty") String lot) {}
+
+            @Schema(description = "The maker's number, or empty")
+            String lot) {}
 
     static AttachmentResponse of(AttachmentRow row) {
         FileAttachment one = row.attachment();
@@ -47,7 +53,9 @@ public record AttachmentResponse(
                 one.file(),
                 one.name(),
                 one.subject() instanceof AttachmentSubject.Items items ? Optional.of(items.name()) : Optional.empty(),
-                one.subject() instanceof AttachmentSubject.ProductionLot ? Optional.of(row.label()).filter(label -> !label.isEmpty()) : Optional.empty(),
+                one.subject() instanceof AttachmentSubject.ProductionLot
+                        ? Optional.of(row.label()).filter(label -> !label.isEmpty())
+                        : Optional.empty(),
                 heat.map(AttachmentSubject.Heat::number),
                 one.subject() instanceof AttachmentSubject.RecordedLot lot
                         ? Optional.of(new RecordsOfLot(lot.maker(), lot.product(), lot.lot()))

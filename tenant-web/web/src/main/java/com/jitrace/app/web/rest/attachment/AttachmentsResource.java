@@ -95,7 +95,8 @@ public class AttachmentsResource {
     @Operation(
             operationId = "listAttachments",
             summary = "List attached files",
-            description = "Newest first, with the withdrawn ones. A supplier gets those that it attached, and the certificates of its shipped records.")
+            description =
+                    "Newest first, with the withdrawn ones. A supplier gets those that it attached, and the certificates of its shipped records.")
     @APIResponseSchema(value = AttachmentResponse[].class, responseCode = "200")
     public Response list(
             @QueryParam("party") @DefaultValue("") @Parameter(description = AttachmentSheetParameters.PARTY)
@@ -176,8 +177,7 @@ public class AttachmentsResource {
             A `lot` means a heat if the row has a `supplier`, or if its sender may not release goods.
 
             The sheet of [parts' records](/manual/docs/trace/parts.md) takes a ZIP file in the same way: its column \
-            `certificate` then has file names. The brand gets these certificates when the parts are shipped. Its \
-            column for the heat is read as the lot. If the sheet has both, the preview asks which counts.\
+            `certificate` then has file names. The brand gets these certificates when the parts are shipped.\
             """)
     @APIResponseSchema(value = ListChangeResponse.class, responseCode = "200")
     public Response take(

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.part;
 
+import com.jitrace.app.goods.lot.LotForm;
 import com.jitrace.app.supply.registration.PartRegistrationService;
 import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.web.rest.PlaceFields;
@@ -25,6 +26,16 @@ public record PartRecordRequest(
         @Schema(description = "The maker's number of the lot")
         Optional<String> lot,
 
+        @Schema(description = "The heat that the lot was made from; without a lot it counts as the lot")
+        Optional<String> heat,
+
+        @Schema(description = "The day on which the lot was made, like 2027-01-05")
+        Optional<String> made,
+
+        @Schema(description = "The last day on which the lot's parts may be used")
+        Optional<String> expires,
+
+        @Schema(description = "The lot's best-before day") Optional<String> bestBefore,
         Optional<List<MeasurementRequest>> values,
 
         @Schema(description = "The SHA-256 of the certificate of conformity, from /partfiles")
@@ -42,9 +53,23 @@ public record PartRecordRequest(
         return sent.contains("region") ? Set.of() : Set.of("city");
     }
 
-    PartRegistrationService.Made made() {
+    PartRegistrationService.Made registration() {
+        Map<String, String> days = Map.of(
+                LotForm.MADE,
+                made.orElse(""),
+                LotForm.EXPIRES,
+                expires.orElse(""),
+                LotForm.BEST_BEFORE,
+                bestBefore.orElse(""));
         return new PartRegistrationService.Made(
-                code, pieces.orElse(1), serial.orElse(""), lot.orElse(""), certificate.orElse(""), measured());
+                code,
+                pieces.orElse(1),
+                serial.orElse(""),
+                lot.orElse(""),
+                heat.orElse(""),
+                days,
+                certificate.orElse(""),
+                measured());
     }
 
     private MeasuredValues measured() {

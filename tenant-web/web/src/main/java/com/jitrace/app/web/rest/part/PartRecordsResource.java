@@ -134,7 +134,9 @@ public class PartRecordsResource {
     @APIResponseSchema(value = PartRegistration.class, responseCode = "202")
     public Response register(PartRecordRequest request) {
         return switch (partRegistrationService.register(
-                request.made(), request.where(), request.withDeviations().orElse(false))) {
+                request.registration(),
+                request.where(),
+                request.withDeviations().orElse(false))) {
             case PartRegistrationService.Registered registered ->
                 RestResponses.accepted(
                         new PartRegistration(
@@ -183,7 +185,7 @@ public class PartRecordsResource {
             operationId = "uploadPartRecords",
             summary = "Check a file of part records",
             description =
-                    "A dry run of a CSV file or workbook (XLSX) with the columns code, serial, certificate and one for each characteristic.")
+                    "A dry run of a CSV file or workbook (XLSX) with the columns code, serial, lot, heat, made, expires, best before, certificate and one for each characteristic.")
     @APIResponse(
             responseCode = "201",
             description = "Nothing is written yet",

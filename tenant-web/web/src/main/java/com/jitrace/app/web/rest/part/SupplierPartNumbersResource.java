@@ -7,7 +7,7 @@ import com.jitrace.app.supply.part.PartLabelPrinter;
 import com.jitrace.app.supply.part.SupplierCodeOrderService;
 import com.jitrace.app.supply.part.SupplierPartNumberService;
 import com.jitrace.app.supply.part.TracingMode;
-import com.jitrace.app.supply.registration.SupplierSheetColumns;
+import com.jitrace.app.supply.registration.PartSheetColumns;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.AcceptsFieldsOf;
 import com.jitrace.app.web.rest.FileDownloads;
@@ -186,7 +186,7 @@ public class SupplierPartNumbersResource {
                 .map(offer -> FileDownloads.of(
                         "parts.csv",
                         "text/csv; charset=utf-8",
-                        SupplierSheetColumns.template(offer.part().specification(), true, Texts.in(language.chosen()))))
+                        PartSheetColumns.template(offer.part().specification(), true, Texts.in(language.chosen()))))
                 .orElseThrow(RequestValidation::notFound);
     }
 

@@ -101,7 +101,7 @@ public class SupplierSheetsResource {
             operationId = "importSupplierSheet",
             summary = "Enter a supplier's own sheet of parts",
             description =
-                    "The columns are serial, lot or heat, certificate, quantity, and one for each characteristic. The answer has the new batch.")
+                    "The columns are serial, lot, heat, box, quantity, made, expires, best before, certificate, and one for each characteristic. The answer has the new batch, or several for more than 60,000 pieces.")
     @APIResponseSchema(value = ListChangeResponse.class, responseCode = "200")
     public Response take(
             @BeanParam SupplierSheetParameters said,

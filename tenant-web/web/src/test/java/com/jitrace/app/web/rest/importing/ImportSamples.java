@@ -180,7 +180,11 @@ final class ImportSamples {
     }
 
     private static ImportSample records(TestPartner maker) {
-        return ofItems(TestSupply.drawn(BRAND, maker, 4).parts(), NONE, "serial,length [mm]", "S100,10")
+        return ofItems(
+                        TestSupply.drawn(BRAND, maker, 4).parts(),
+                        NONE,
+                        "serial,lot,length [mm],finish",
+                        "S100,L100,10,matt")
                 .from(maker, Role.SUPPLIER);
     }
 }

@@ -2,11 +2,13 @@ package com.jitrace.app.supply.registration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.measurement.MeasuredText;
 import com.jitrace.app.supply.part.SomeParts;
-import com.jitrace.app.supply.specification.Specification;
+import com.jitrace.app.supply.part.TracingMode;
+import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import com.jitrace.app.table.BoundedWorkbook;
+import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.ImportTable;
+import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.SomeWorkbooks;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.table.XlsxWorkbookReader;
@@ -14,11 +16,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class PartRecordFileTest {
+class PartSheetColumnsTest {
     private static final String SHEET = """
             <?xml version="1.0"?><worksheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><sheetData>
             <row r="1"><c r="A1" t="s"><v>0</v></c><c r="B1" t="s"><v>1</v></c><c r="D1" t="inlineStr"><is><t>length [mm]</t></is></c></row>
@@ -29,12 +33,11 @@ class PartRecordFileTest {
 
     @Test
     void aCsvFileAndAWorkbookOfTheSameCellsAreTheSame() {
-        PartRecordFile csv = read("code,serial,,length [mm]\r\nABC,,,10.05\r\n".getBytes(StandardCharsets.UTF_8))
+        ImportTable csv = read("code,serial,,length [mm]\r\nABC,,,10.05\r\n".getBytes(StandardCharsets.UTF_8))
                 .orElseThrow();
-        PartRecordFile workbook = read(workbook(SHEET, STRINGS)).orElseThrow();
+        ImportTable workbook = read(workbook(SHEET, STRINGS)).orElseThrow();
         assertThat(workbook).isEqualTo(csv);
-        assertThat(new PartRecordFile(ImportTable.parse(workbook.table().text())))
-                .isEqualTo(workbook);
+        assertThat(ImportTable.parse(workbook.text())).isEqualTo(workbook);
     }
 
     /** Like after the deletion of the first of two sheets, when the other one keeps its number. */
@@ -51,25 +54,20 @@ class PartRecordFileTest {
                     "xl/worksheets/sheet1.xml", SHEET.replace("10.05", "99"),
                     "xl/worksheets/sheet2.xml", SHEET,
                     "xl/sharedStrings.xml", STRINGS));
-            assertThat(read(file).map(PartRecordFile::rows))
-                    .isEqualTo(read(workbook(SHEET, STRINGS)).map(PartRecordFile::rows));
+            assertThat(read(file).map(ImportTable::rows))
+                    .isEqualTo(read(workbook(SHEET, STRINGS)).map(ImportTable::rows));
             assertThat(read(file)).isPresent();
         }
     }
 
     @Test
-    void theUnitStandsBehindTheNameInTheHeader() {
-        PartRecordFile file = read("CODE,Serial,length [mm],hardness [[HRC]],material\nABC,S-1,10.05,60,1.4301"
-                        .getBytes(StandardCharsets.UTF_8))
-                .orElseThrow();
-        assertThat(file.typed(file.rows().get(0)))
-                .isEqualTo(new PartRecordCheck.Typed(
-                        "S-1",
-                        "",
-                        Map.of(
-                                "length", MeasuredText.of("10.05", "mm"),
-                                "hardness", MeasuredText.of("60", "[HRC]"),
-                                "material", MeasuredText.of("1.4301", ""))));
+    void aCharacteristicIsFoundByItsNameWithAnyUnitAndNeverTakesTheColumnOfAnother() {
+        assertThat(fieldsOf(
+                        "CODE,Serial,Length (cm),hardness [[HRC]],material",
+                        SomeParts.shaft().characteristics()))
+                .containsExactly("code", "serial", "length [mm]", "hardness [[HRC]]", "material");
+        assertThat(fieldsOf("code,d [mm],D (max),D", numbers("D", "d", "D (max)")))
+                .containsExactly("code", "d [mm]", "D (max) [mm]", "D [mm]");
     }
 
     @Test
@@ -89,10 +87,10 @@ class PartRecordFileTest {
                     .as(number)
                     .isEmpty();
         }
-        PartRecordFile tiny = read(workbook(SHEET.replace("10.050000000000001", "-1.5E-7"), STRINGS))
+        ImportTable tiny = read(workbook(SHEET.replace("10.050000000000001", "-1.5E-7"), STRINGS))
                 .orElseThrow();
         assertThat(tiny.rows().get(0).get(3)).isEqualTo("-0.00000015");
-        PartRecordFile zero = read(workbook(SHEET.replace("10.050000000000001", "0E-400000"), STRINGS))
+        ImportTable zero = read(workbook(SHEET.replace("10.050000000000001", "0E-400000"), STRINGS))
                 .orElseThrow();
         assertThat(zero.rows().get(0).get(3)).isEqualTo("0");
     }
@@ -110,20 +108,15 @@ class PartRecordFileTest {
     }
 
     @Test
-    void aCellOrHeaderThatNoSpreadsheetProgramOrSpecificationHasIsNotRead() {
+    void aCellThatNoSpreadsheetProgramHasIsNotRead() {
         String longest = "y".repeat(BoundedWorkbook.CELL_CHARACTERS_MAX);
         assertThat(read(workbook(SHEET, STRINGS.replace("ABC", longest)))).isPresent();
         assertThat(read(workbook(SHEET, STRINGS.replace("ABC", longest + "y")))).isEmpty();
-        String name = "n".repeat(PartRecordFile.HEADER_CHARACTERS_MAX);
-        assertThat(read(("code," + name + "\nABC,1").getBytes(StandardCharsets.UTF_8)))
-                .isPresent();
-        assertThat(read(("code,n" + name + "\nABC,1").getBytes(StandardCharsets.UTF_8)))
-                .isEmpty();
     }
 
     @Test
     void whatIsNoTableIsNotRead() {
-        for (String bad : List.of("", "code", "name\nx", "code\n\"open", "PK\u0003\u0004 no zip")) {
+        for (String bad : List.of("", "name\nx", "code\n\"open", "PK\u0003\u0004 no zip")) {
             assertThat(read(bad.getBytes(StandardCharsets.UTF_8))).as(bad).isEqualTo(Optional.empty());
         }
     }
@@ -132,9 +125,9 @@ class PartRecordFileTest {
         return SomeWorkbooks.of(Map.of("xl/sharedStrings.xml", strings, "xl/worksheets/sheet1.xml", sheet));
     }
 
-    private static Optional<PartRecordFile> read(byte[] bytes) {
+    private static Optional<ImportTable> read(byte[] bytes) {
         try {
-            return Optional.of(PartRecordFile.read(bytes));
+            return Optional.of(PartSheetColumns.readWithCodes(bytes));
         } catch (UnreadableTableException refused) {
             return Optional.empty();
         }
@@ -146,18 +139,34 @@ class PartRecordFileTest {
         "Lot No.,lot",
         "Charge,lot",
         "批号,lot",
-        "炉号,lot",
-        "Heat No.,lot",
+        "炉号,heat",
+        "Heat No.,heat",
         "Serial number,serial",
         "S/N,serial",
-        "Colour,Colour"
+        "有效期,expires",
+        "数量（只）,quantity",
+        "Box No.,box",
+        "箱号,box"
     })
-    void usualHeadersMeanLotAndSerialUnlessACharacteristicHasThem(String header, String meaning)
-            throws UnreadableTableException {
-        PartRecordFile file = PartRecordFile.read(("code," + header + "\nX,A1\n").getBytes(StandardCharsets.UTF_8));
-        Specification withIt = new Specification(List.of(SomeParts.number(header, "1", "1", "", "", false)), List.of());
+    void usualHeadersHaveTheirMeaningUnlessACharacteristicHasThem(String header, String meaning) {
+        assertThat(fieldsOf("code," + header, numbers("length"))).containsExactly("code", meaning);
+        assertThat(fieldsOf("code," + header, numbers(header))).containsExactly("code", header + " [mm]");
+    }
 
-        assertThat(file.readAs(SomeParts.shaft()).header()).containsExactly("code", meaning);
-        assertThat(file.readAs(withIt).header()).containsExactly("code", header);
+    private static List<SpecificationCharacteristic> numbers(String... names) {
+        return Stream.of(names)
+                .map(name -> SomeParts.number(name, "mm", "1", "", "", false))
+                .toList();
+    }
+
+    private static List<String> fieldsOf(String header, List<SpecificationCharacteristic> characteristics) {
+        ImportTable table = read((header + "\n" + header.replaceAll("[^,]+", "7")).getBytes(StandardCharsets.UTF_8))
+                .orElseThrow();
+        MappedTable file = new MappedTable(
+                table,
+                PartSheetColumns.withCodes(table.header(), characteristics, TracingMode.LOT),
+                ColumnChoices.NONE);
+        assertThat(file.faults()).isEmpty();
+        return IntStream.range(0, table.header().size()).mapToObj(file::fieldOf).toList();
     }
 }
