@@ -2,8 +2,8 @@
 const SAME_CODE_MILLIS = 2000;
 const LOOK_EVERY_MILLIS = 100;
 const LOOK_PIXELS_MAX = 800;
-// a link, an element string, a unit's id, a code or an SSCC at the end of a text
-const SCAN = /(?:https?:\/\/\S+\/(?:01|00|c)\/\S+|\][A-Za-z]\d.{20,}|\(0[01]\)\d{14}.+|01\d{14}21\w{20}.*|[0-9a-f]{32}|(?=.*\d)[0-9A-Z]{20}|\d{18})$/;
+// a link, an element string, a unit's id, a code, an SSCC or the number of a sheet's box at the end of a text
+const SCAN = /(?:https?:\/\/\S+\/(?:01|00|c)\/\S+|\][A-Za-z]\d.{20,}|\(0[01]\)\d{14}.+|01\d{14}21\w{20}.*|[0-9a-f]{32}|(?=.*\d)[0-9A-Z]{20}|\d{18}|[0-9A-Z]{5}-\d{3,5})$/;
 
 /** A scanner types wherever the cursor is. What it types into another field of the page is taken out there and reported. */
 export function catchScans(page, input, scanned) {

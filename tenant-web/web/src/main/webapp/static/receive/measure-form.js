@@ -18,14 +18,17 @@ export function createMeasureForm({ words, wording, answer, input, onMeasured })
     return both;
   }
 
-  function open(scan, characteristics) {
+  /** `ofBox` says that the values are those of any piece out of the scanned box. */
+  function open(scan, characteristics, ofBox) {
+    form.toggleAttribute('data-of-box', ofBox);
     document.getElementById('values').replaceChildren(...characteristics.map(labelledField));
     form.dataset.code = scan.code;
     const fields = [...form.querySelectorAll('input')];
-    for (const field of fields) field.value = scan.measured?.find(one => one.name === field.dataset.name)?.value ?? '';
+    const unread = characteristics.findIndex(one => one.unreadable);
+    const typed = unread >= 0 ? scan.measured : [];
+    for (const field of fields) field.value = typed.find(one => one.name === field.dataset.name)?.value ?? '';
     form.hidden = false;
     document.getElementById('measure-code').textContent = wording.printedCode(scan.code);
-    const unread = characteristics.findIndex(one => one.unreadable);
     if (unread >= 0) explain('live.unreadable', fields[unread].value, characteristics[unread].name, characteristics[unread].unreadable);
     // A scanner may be in the middle of the next code.
     if (input.value) return;
@@ -54,5 +57,11 @@ export function createMeasureForm({ words, wording, answer, input, onMeasured })
 
   form.addEventListener('submit', submit);
   document.getElementById('measure-not').addEventListener('click', close);
-  return { open, remind, isOpen: () => !form.hidden };
+  /** The clerk may go on with another scan, such as that of a labelled piece, until a value of the box's piece is typed. */
+  function closeIfUntouchedBox() {
+    const untouched = [...form.querySelectorAll('input')].every(field => !field.value.trim());
+    if (!form.hidden && form.hasAttribute('data-of-box') && untouched) close();
+  }
+
+  return { open, remind, closeIfUntouchedBox, isOpen: () => !form.hidden };
 }

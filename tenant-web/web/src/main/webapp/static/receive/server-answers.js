@@ -13,6 +13,6 @@ export function createServerAnswers({ words, wording, answer, measureForm }) {
     if (!shown) return;
     answer.show(scan, shown);
     if (scan.local && !wording.awaitsSample(scan.local)) answer.count(scan.local.decision, -1);
-    if (result.decision === 'MEASURE' && !measureForm.isOpen()) measureForm.open(scan, result.measure);
+    if (result.measure && !measureForm.isOpen()) measureForm.open(scan, result.measure, Boolean(result.unit));
   };
 }

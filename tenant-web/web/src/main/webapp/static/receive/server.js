@@ -32,7 +32,7 @@ export function createServer(gate, words) {
 
   return {
     snapshot: () => call(`/api/v1/gates/${gate}/snapshot?v=2`, null, SNAPSHOT_LOAD_MILLIS_MAX),
-    latestScans: () => call(`/api/v1/gates/${gate}/scans?rows=${ROWS}`),
+    latestScans: () => call(`/api/v1/gates/${gate}/scans?rows=${ROWS}&lang=${document.documentElement.lang}`),
     errands: () => call(`/api/v1/gates/${gate}/errands`),
     send: scans => call(`/api/v1/gates/${gate}/scans?lang=${document.documentElement.lang}`, { scans: scans.map(toRequest) }),
     putAside: (scanId, reason) => call(`/api/v1/scans/${scanId}/quarantines`, { words: reason }),

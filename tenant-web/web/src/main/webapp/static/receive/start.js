@@ -37,7 +37,10 @@ export function start(page, modules) {
   };
   const sender = modules.createSender({ store, server, network, answer, decideOffline, onAnswered, onSent: reloadLists });
 
-  const scanned = code => (measureForm.isOpen() ? measureForm.remind(code) : sender.submit(code));
+  const scanned = code => {
+    measureForm.closeIfUntouchedBox();
+    return measureForm.isOpen() ? measureForm.remind(code) : sender.submit(code);
+  };
   listenToScanForm(input, scanned, () => sender.submit(''));
   catchScans(page, input, scanned);
   offerCamera(scanned, () => answer.warn(words['live.no-camera']));

@@ -3,7 +3,8 @@ const SIGNS = { ACCEPT: '✓', QUARANTINE: '!', REJECT: '✗', MEASURE: '?', SAM
 
 const reasonCode = reason => reason.code || reason;
 const sign = result => SIGNS[result.decision];
-const awaitsSample = result => result.reasons?.length === 1 && reasonCode(result.reasons[0]) === 'SAMPLE_IN_UNIT';
+const awaitsSample = result =>
+  Boolean(result.sample && result.measure) || (result.reasons?.length === 1 && reasonCode(result.reasons[0]) === 'SAMPLE_IN_UNIT');
 
 /** Writes the unit at the end of a text as a drawing does. */
 const asDrawn = text =>
@@ -35,7 +36,10 @@ export function createWording(words, codeOf) {
     return [result.product, code].filter(Boolean).join(' · ');
   }
 
-  function unitSentences({ parts, reasons, troubles }) {
+  function unitSentences({ parts, reasons, troubles, measure, decision, sample }) {
+    // The pieces of such a box have no labels, so their numbers would tell the clerk nothing.
+    if (sample && (measure || sample.stopped)) return [format('unit-parts', parts)];
+    if (sample && decision === 'ACCEPT' && troubles.length) return [format('unit-parts', parts), words['live.keep-out']];
     const ofWholeUnit = reasons.filter(reason => !troubles.some(trouble => trouble.reasons.includes(reason.code)));
     return [
       format('unit-parts', parts),
@@ -52,9 +56,11 @@ export function createWording(words, codeOf) {
     return [
       ...(result.say ? [result.say] : []),
       ...(result.unit ? unitSentences(result) : (result.reasons || []).map(reasonCode).map(reasonText)),
-      ...(result.ruleTexts ?? (result.reasons?.map(reasonCode).includes('AGAINST_RULE') ? [result.words] : [])),
+      ...(result.ruleTexts ?? []),
       ...(result.deviations || []).map(deviationSentence),
+      ...(result.unit && result.measure ? [words['live.next-piece']] : []),
       ...(result.keyboard ? [words.keyboard] : []),
+      ...(result.sample ? [result.sample.text] : []),
       ...(result.toMeasure ? [format('live.to-measure', result.toMeasure)] : []),
     ];
   }

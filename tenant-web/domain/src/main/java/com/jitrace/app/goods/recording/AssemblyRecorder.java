@@ -45,6 +45,15 @@ public class AssemblyRecorder {
             this(lot, quantity, "");
         }
 
+        /** As many pieces of a supplier's lot or box as the bill of material still needs. */
+        public static Amount asNeeded(String lot) {
+            return new Amount(lot, 0, "");
+        }
+
+        public boolean isAsNeeded() {
+            return quantity == 0 && typed.isEmpty();
+        }
+
         public static Amount of(String lot, String typed) {
             return typed.strip().matches("[1-9][0-9]{0,6}")
                     ? new Amount(lot, Long.parseLong(typed.strip()))

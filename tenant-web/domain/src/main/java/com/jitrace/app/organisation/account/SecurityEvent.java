@@ -78,6 +78,8 @@ public class SecurityEvent {
         TRANSPORT_ENDED,
         GATE_OPENED,
         GATE_CLOSED,
+        GATE_CHANGED,
+        SAMPLING_PLAN_CHANGED,
         WARNING_CLEARED,
         PASSPORT_GRANTED,
         PASSPORT_REVOKED,

@@ -8,6 +8,7 @@ import com.jitrace.app.goods.recording.AssemblyItemAndPartsState;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -25,6 +26,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -109,15 +111,28 @@ public class AssemblyService {
         return compare(look(picked), picked, whole, Optional.empty());
     }
 
-    private LotPiecePicker.Picked pickedFromStock(Scanned scanned) {
-        Set<String> onBill = scanned.counted().isEmpty()
-                ? Set.of()
-                : assemblyBenchFactReader.look(scanned.item(), List.of(), List.of()).item().stream()
-                        .flatMap(item -> bill(item).lines().stream())
-                        .filter(line -> line.tracing() == TracingMode.LOT)
-                        .map(BillOfMaterialView.Line::part)
-                        .collect(Collectors.toSet());
-        return picked(scanned, own -> lotPiecePicker.fromStock(own, scanned, onBill));
+    private LotPiecePicker.Picked pickedFromStock(Scanned typed) {
+        Scanned scanned = typed.parts().stream()
+                        .anyMatch(text -> UnitLabelRepository.numberIn(text).isPresent())
+                ? unitOfWork.inTransaction(() -> lotPiecePicker.withBoxesAsLots(typed))
+                : typed;
+        Map<String, Long> needed = scanned.counted().isEmpty() ? Map.of() : neededByLot(scanned);
+        return picked(scanned, own -> lotPiecePicker.fromStock(own, scanned, needed));
+    }
+
+    /** For each line of the bill that is traced by lot, the pieces that are neither in the item nor scanned singly. */
+    private Map<String, Long> neededByLot(Scanned scanned) {
+        AssemblyItemAndPartsState bench = assemblyBenchFactReader.look(scanned.item(), scanned.parts(), List.of());
+        return bench.item().stream()
+                .flatMap(item -> bill(item).lines().stream())
+                .filter(line -> line.tracing() == TracingMode.LOT)
+                .collect(Collectors.toMap(
+                        BillOfMaterialView.Line::part,
+                        line -> line.quantity()
+                                - bench.inside().getOrDefault(line.part(), 0L)
+                                - bench.parts().stream()
+                                        .filter(part -> part.productId().equals(line.part()))
+                                        .count()));
     }
 
     /** The part numbers of which only coded pieces lie on the bench. Scanning them tells more than their lot's number would. */

@@ -5,6 +5,8 @@ import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.AssemblyItemAndPartsState;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
+import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.hold.BlockedPartFinder;
@@ -16,22 +18,26 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.AssembleStatement;
 import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Turns "so many pieces of a supplier's lot" into parts: such pieces have codes on the chain, but need not carry them. */
+/** Turns "so many pieces of a supplier's lot or box" into parts: such pieces have codes on the chain, but need not carry them. */
 @ApplicationScoped
 class LotPiecePicker {
     /**
@@ -45,6 +51,15 @@ class LotPiecePicker {
             Set<String> products,
             List<MovementRefusal> refusals) {}
 
+    /**
+     * The pieces that a lot's number or a box's label names.
+     *
+     * @param isAmbiguous whether they are of several makers or part numbers
+     */
+    private record Source(String product, ItemSet pieces, boolean isAmbiguous) {
+        static final Source NONE = new Source("", ItemSet.NONE, false);
+    }
+
     private final OrganisationDirectory organisationDirectory;
     private final ReadModelQueries readModelQueries;
     private final LotRepository lotRepository;
@@ -53,6 +68,8 @@ class LotPiecePicker {
     private final BlockedPartFinder.Factory blockedPartsFactory;
     private final PartRepository partRepository;
     private final PartQueries partQueries;
+    private final UnitLabelRepository unitLabelRepository;
+    private final UnitRepository unitRepository;
 
     @Inject
     LotPiecePicker(
@@ -62,7 +79,11 @@ class LotPiecePicker {
             Outbox outbox,
             BlockedPartFinder.Factory blockedPartsFactory,
             PartRepository partRepository,
-            PartQueries partQueries) {
+            PartQueries partQueries,
+            UnitLabelRepository unitLabelRepository,
+            UnitRepository unitRepository) {
+        this.unitRepository = unitRepository;
+        this.unitLabelRepository = unitLabelRepository;
         this.organisationDirectory = organisationDirectory;
         this.readModelQueries = readModelQueries;
         this.lotRepository = lotRepository;
@@ -78,74 +99,156 @@ class LotPiecePicker {
         return Set.copyOf(organisationDirectory.partyIds(self));
     }
 
+    /** Moves the labels of boxes from the scanned parts to the lots, because a scanner types everything into one field. */
+    AssemblyService.Scanned withBoxesAsLots(AssemblyService.Scanned scanned) {
+        Map<String, String> units = unitLabelRepository.units(scanned.parts());
+        Map<Boolean, List<String>> isBox = scanned.parts().stream()
+                .collect(Collectors.partitioningBy(text -> units.containsKey(text)
+                        && unitRepository.find(units.get(text)).isPresent()));
+        return new AssemblyService.Scanned(
+                scanned.item(),
+                isBox.getOrDefault(false, List.of()),
+                Stream.concat(
+                                scanned.counted().stream(),
+                                isBox.getOrDefault(true, List.of()).stream()
+                                        .distinct()
+                                        .map(AssemblyRecorder.Amount::asNeeded))
+                        .toList());
+    }
+
     /**
      * Picks the first usable pieces in the stock of these parties.
      *
-     * @param onBill the part numbers that the item can take
+     * @param needed for each part number that the item takes by lot, the pieces that it still lacks
      */
-    Picked fromStock(Set<String> own, AssemblyService.Scanned scanned, Set<String> onBill) {
-        return pick(scanned, onBill, ref -> usable(own, ref));
+    Picked fromStock(Set<String> own, AssemblyService.Scanned scanned, Map<String, Long> needed) {
+        return pick(scanned, needed, ref -> usable(own, ref));
     }
 
-    /** Picks pieces that are in the item. */
+    /** Picks pieces that are in the item. None come out without a quantity. */
     Picked fromItem(
             AssemblyService.Scanned scanned, AssemblyItemAndPartsState.Piece item, Set<String> partNumbersInside) {
-        return pick(scanned, partNumbersInside, ref -> {
-            BitSet inside = new BitSet();
-            partQueries
-                    .partsFromBatch(item.ref(), item.index(), ref)
-                    .forEach(span -> inside.set(span.first(), span.last() + 1));
-            return inside;
-        });
+        return pick(
+                scanned,
+                partNumbersInside.stream().collect(Collectors.toMap(product -> product, product -> 0L)),
+                ref -> {
+                    BitSet inside = new BitSet();
+                    partQueries
+                            .partsFromBatch(item.ref(), item.index(), ref)
+                            .forEach(span -> inside.set(span.first(), span.last() + 1));
+                    return inside;
+                });
     }
 
-    /** @param meant the part numbers whose lots go before others with the same number */
-    private Picked pick(AssemblyService.Scanned scanned, Set<String> meant, Function<String, BitSet> source) {
-        List<ItemReference> parts = new ArrayList<>();
+    /** @param needed by part number; the lots of these part numbers go before others with the same number */
+    private Picked pick(AssemblyService.Scanned scanned, Map<String, Long> needed, Function<String, BitSet> source) {
+        Map<ItemReference, String> products = new LinkedHashMap<>();
         List<AssemblyRecorder.Amount> counted = new ArrayList<>();
-        Set<String> products = new HashSet<>();
         List<MovementRefusal> refusals = new ArrayList<>();
         Map<String, BitSet> available = new HashMap<>();
-        for (AssemblyRecorder.Amount amount : scanned.counted()) {
-            List<ProductionLot> ownLots = lotRepository.labelled(amount.lot().trim());
-            List<StoredPartRecord> records =
-                    amount.quantity() > 0 ? records(amount.lot().trim(), ownLots, meant) : List.of();
-            if (records.isEmpty()) {
+        // a stated quantity goes first, so that the other lots only give the rest
+        for (AssemblyRecorder.Amount amount : scanned.counted().stream()
+                .sorted(Comparator.comparing(AssemblyRecorder.Amount::isAsNeeded))
+                .toList()) {
+            Source lot = amount.quantity() > 0 || amount.isAsNeeded()
+                    ? source(amount.lot().trim(), needed.keySet())
+                    : Source.NONE;
+            if (lot.pieces().isEmpty()) {
                 counted.add(amount);
                 continue;
             }
-            long wanted = parts.size() + amount.quantity();
-            for (StoredPartRecord record : records) {
-                BitSet free = available.computeIfAbsent(record.ref(), source);
-                int[] taken = IntStream.rangeClosed(record.first(), record.last())
-                        .filter(free::get)
-                        .limit(Math.max(
-                                0,
-                                Math.min(
-                                                wanted,
-                                                AssemblyService.CODES_MAX
-                                                        - scanned.parts().size())
-                                        - parts.size()))
-                        .toArray();
-                if (taken.length > 0) {
-                    Arrays.stream(taken).forEach(free::clear);
-                    Arrays.stream(taken).forEach(index -> parts.add(new ItemReference(record.ref(), index)));
-                    products.add(record.productId());
-                }
-            }
-            if (records.stream()
-                                    .map(record -> record.authorParty() + record.productId())
-                                    .distinct()
-                                    .count()
-                            > 1
-                    || ownLots.stream().anyMatch(lot -> meant.contains(lot.productId()))) {
+            long wanted = amount.isAsNeeded()
+                    ? needed.getOrDefault(lot.product(), 0L) - Collections.frequency(products.values(), lot.product())
+                    : amount.quantity();
+            List<ItemReference> taken = take(
+                    lot.pieces(),
+                    Math.clamp(
+                            wanted,
+                            0,
+                            Math.max(
+                                    0,
+                                    AssemblyService.CODES_MAX - scanned.parts().size() - products.size())),
+                    ref -> available.computeIfAbsent(ref, source));
+            taken.forEach(piece -> products.put(piece, lot.product()));
+            if (lot.isAmbiguous()) {
                 refusals.add(new MovementRefusal(amount.lot(), "assembly.several-lots"));
-            } else if (parts.size() < wanted) {
-                refusals.add(new MovementRefusal(amount.lot(), "assembly.lot-short"));
+            } else if (amount.isAsNeeded() && wanted <= 0) {
+                refusals.add(new MovementRefusal(amount.lot(), "assembly.lot-not-needed"));
+            } else if (amount.isAsNeeded() ? taken.isEmpty() : taken.size() < wanted) {
+                refusals.add(new MovementRefusal(
+                        amount.lot(), isBlocked(lot) ? "assembly.lot-blocked" : "assembly.lot-short"));
             }
         }
         return new Picked(
-                new AssemblyService.Scanned(scanned.item(), scanned.parts(), counted), parts, products, refusals);
+                new AssemblyService.Scanned(scanned.item(), scanned.parts(), counted),
+                List.copyOf(products.keySet()),
+                Set.copyOf(products.values()),
+                refusals);
+    }
+
+    /** Takes the first of these pieces that are free, which they then no longer are. */
+    private static List<ItemReference> take(ItemSet pieces, int count, Function<String, BitSet> free) {
+        List<ItemReference> taken = pieces.stretches().stream()
+                .flatMap(some -> IntStream.rangeClosed(
+                                some.span().first(), some.span().last())
+                        .filter(free.apply(some.ref())::get)
+                        .mapToObj(index -> new ItemReference(some.ref(), index)))
+                .limit(count)
+                .toList();
+        taken.forEach(piece -> free.apply(piece.batch()).clear(piece.index()));
+        return taken;
+    }
+
+    /** The pieces of the supplier's lot with this number, else those in the box with this label. */
+    private Source source(String number, Set<String> meant) {
+        List<ProductionLot> ownLots = lotRepository.labelled(number);
+        List<StoredPartRecord> records = records(number, ownLots, meant);
+        if (!records.isEmpty()) {
+            return new Source(
+                    records.getFirst().productId(),
+                    ItemSet.of(records.stream()
+                            .map(record -> new ItemSet.Stretch(
+                                    record.ref(), new ItemStateRun.Span(record.first(), record.last())))
+                            .toList()),
+                    records.stream()
+                                            .map(record -> record.authorParty() + record.productId())
+                                            .distinct()
+                                            .count()
+                                    > 1
+                            || ownLots.stream().anyMatch(lot -> meant.contains(lot.productId())));
+        }
+        ItemSet box = ItemSet.of(
+                unitLabelRepository
+                        .unit(number)
+                        .filter(any -> ownLots.isEmpty())
+                        .map(unitRepository::contents)
+                        .orElse(List.of())
+                        .stream()
+                        .map(row -> new ItemSet.Stretch(row.ref(), row.run().span()))
+                        .toList());
+        List<String> products =
+                box.refs().stream().map(this::product).distinct().toList();
+        return products.isEmpty() ? Source.NONE : new Source(products.getFirst(), box, products.size() > 1);
+    }
+
+    /** Whether pieces of it are held or recalled. */
+    private boolean isBlocked(Source lot) {
+        BlockedPartFinder blocked = blockedPartsFactory.create(readModelQueries);
+        return lot.pieces().stretches().stream()
+                .anyMatch(some -> ItemStateRun.within(
+                                readModelQueries.runs(
+                                        some.ref(),
+                                        some.span().first(),
+                                        some.span().last()),
+                                some.span().first(),
+                                some.span().last())
+                        .stream()
+                        .anyMatch(run ->
+                                !blocked.either(lot.product(), some.ref(), run).isEmpty()));
+    }
+
+    private String product(String ref) {
+        return readModelQueries.batch(ref).map(CertifiedBatch::productId).orElse("");
     }
 
     /** The records of the suppliers' lots that a number means; none if it means an own lot. */
@@ -161,8 +264,7 @@ class LotPiecePicker {
     private BitSet usable(Set<String> own, String ref) {
         BitSet free = new BitSet();
         BlockedPartFinder blocked = blockedPartsFactory.create(readModelQueries);
-        String product =
-                readModelQueries.batch(ref).map(CertifiedBatch::productId).orElse("");
+        String product = product(ref);
         for (ItemStateRun run : readModelQueries.runs(ref)) {
             ItemState state = run.state();
             if (state.status().equals(ItemState.RELEASED)

@@ -33,15 +33,14 @@ public record GateDecision(GateVerdictKind decision, List<GateRefusalReason> rea
 
     /** The decision from the known facts, before any measurement. */
     public static GateDecision of(GateScanFacts facts, GatePartNumberCoverage expected) {
-        if (facts instanceof GateScanFacts.Known known) {
-            return because(reasons(known, expected));
-        }
-        return because(List.of(
-                facts instanceof GateScanFacts.NoCode
-                        ? GateRefusalReason.NO_CODE
-                        : facts instanceof GateScanFacts.Mistyped
-                                ? GateRefusalReason.MISTYPED
-                                : GateRefusalReason.UNKNOWN));
+        return because(
+                switch (facts) {
+                    case GateScanFacts.Known known -> reasons(known, expected);
+                    case GateScanFacts.NoCode none -> Set.of(GateRefusalReason.NO_CODE);
+                    case GateScanFacts.Mistyped text -> Set.of(GateRefusalReason.MISTYPED);
+                    case GateScanFacts.SeveralBoxes lot -> Set.of(GateRefusalReason.SEVERAL_BOXES);
+                    case GateScanFacts.Unknown code -> Set.of(GateRefusalReason.UNKNOWN);
+                });
     }
 
     private static Set<GateRefusalReason> reasons(GateScanFacts.Known known, GatePartNumberCoverage expected) {

@@ -10,6 +10,8 @@ public enum GateRefusalReason {
     NO_CODE(GateVerdictKind.REJECT, false),
     /** The check symbol does not match; the code must be scanned again. */
     MISTYPED(GateVerdictKind.REJECT, false),
+    /** The number of a lot was scanned, and does not say which of its boxes this is. */
+    SEVERAL_BOXES(GateVerdictKind.QUARANTINE, false),
     /** This organisation never issued the code. */
     UNKNOWN(GateVerdictKind.REJECT, false),
     /** The code was cancelled or the part scrapped. */

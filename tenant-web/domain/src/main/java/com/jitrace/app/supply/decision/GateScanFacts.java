@@ -12,6 +12,9 @@ public sealed interface GateScanFacts {
     /** The text on it is no code, or has a wrong check symbol. */
     record Mistyped() implements GateScanFacts {}
 
+    /** The number of a lot that comes in more than one box. */
+    record SeveralBoxes() implements GateScanFacts {}
+
     /** A code that this organisation did not issue. The clerk does not learn whether another one did. */
     record Unknown() implements GateScanFacts {}
 

@@ -20,10 +20,6 @@ public class GateExpectedPartNumber {
     @SuppressWarnings("NullAway.Init")
     protected GateExpectedPartNumber() {}
 
-    public GateExpectedPartNumber(String gate, String product) {
-        this.id = new Id(gate, product);
-    }
-
     String gateId() {
         return id.gateId();
     }

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.gate;
 
+import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.Collection;
@@ -61,7 +62,14 @@ public class GatePartNumberRepository {
                 > 0;
     }
 
-    public void insert(GateExpectedPartNumber gatePart) {
-        session.persist(gatePart);
+    /** Makes these the gate's part numbers. */
+    public void replace(String gate, Set<String> products) {
+        session.flush();
+        Sql.of("DELETE FROM receiving_gate_part WHERE gate_id = ?", gate).execute(session);
+        Sql.insert(
+                session,
+                "INSERT INTO receiving_gate_part (gate_id, product_id)",
+                products.stream().map(product -> List.of(gate, product)).toList(),
+                "");
     }
 }

@@ -3,7 +3,7 @@ package com.jitrace.app.supply.gate;
 import java.util.Set;
 
 /**
- * The settings for a new gate.
+ * The settings of a gate.
  *
  * @param name up to 80 characters
  * @param region ISO 3166-2

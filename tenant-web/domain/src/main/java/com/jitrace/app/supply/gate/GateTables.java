@@ -12,6 +12,7 @@ class GateTables implements TableOwner {
     @Override
     public List<DatabaseTable> tables() {
         return List.of(
+                DatabaseTable.ofOrganisation("part_sampling_plan").exported(),
                 DatabaseTable.ofOrganisation("receiving_gate").exported(),
                 DatabaseTable.ofOrganisation("receiving_gate_part").exported());
     }

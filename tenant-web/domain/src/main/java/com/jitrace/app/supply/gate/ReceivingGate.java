@@ -38,11 +38,7 @@ public class ReceivingGate {
 
     public ReceivingGate(String id, GateSettingsInput wish, String openedBy, long openedAt) {
         this.id = id;
-        this.name = wish.name();
-        this.region = wish.region();
-        this.site = wish.site();
-        this.sampling = wish.sampling().plan();
-        this.samplingN = wish.sampling().n();
+        change(wish);
         this.lastDoc = NO_DOC;
         this.openedBy = openedBy;
         this.openedAt = openedAt;
@@ -82,8 +78,20 @@ public class ReceivingGate {
         return closedAt > 0;
     }
 
+    public final void change(GateSettingsInput wish) {
+        name = wish.name();
+        region = wish.region();
+        site = wish.site();
+        sampling = wish.sampling().plan();
+        samplingN = wish.sampling().n();
+    }
+
     public void close(long now) {
         closedAt = now;
+    }
+
+    public void reopen() {
+        closedAt = 0;
     }
 
     /** SHA-256 of the last decision's document. */

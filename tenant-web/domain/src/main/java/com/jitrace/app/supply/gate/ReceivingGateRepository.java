@@ -31,9 +31,9 @@ public class ReceivingGateRepository {
         session.persist(receivingGate);
     }
 
-    public List<ReceivingGate> open(int rowsMax) {
-        return session.createQuery(
-                        "from ReceivingGate g where g.closedAt = 0 order by g.name, g.id", ReceivingGate.class)
+    /** The open ones come first. */
+    public List<ReceivingGate> all(int rowsMax) {
+        return session.createQuery("from ReceivingGate g order by sign(g.closedAt), g.name, g.id", ReceivingGate.class)
                 .setMaxResults(rowsMax)
                 .list();
     }

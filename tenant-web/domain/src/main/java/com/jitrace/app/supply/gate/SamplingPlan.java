@@ -1,7 +1,9 @@
 package com.jitrace.app.supply.gate;
 
+import java.util.Optional;
+
 /**
- * The plan for choosing parts to measure.
+ * A gate's plan for choosing parts to measure. A part number's own {@link LotSamplingPlan} goes before it.
  *
  * @param n every n-th part of a part number, or the first n of each lot; 0 with {@link Plan#NONE}
  */
@@ -23,17 +25,13 @@ public record SamplingPlan(Plan plan, int n) {
         }
     }
 
-    /** How many of the next {@code parts} parts must be measured. */
+    /** How many of the next {@code parts} parts must be measured because every n-th is. */
     public long dueWithin(long judgedBefore, int parts) {
-        return switch (plan) {
-            case NONE -> 0;
-            case EVERY -> Math.ceilDiv(judgedBefore + parts, n) - Math.ceilDiv(judgedBefore, n);
-            case FIRST -> Math.clamp(n - judgedBefore, 0, parts);
-        };
+        return plan == Plan.EVERY ? Math.ceilDiv(judgedBefore + parts, n) - Math.ceilDiv(judgedBefore, n) : 0;
     }
 
-    /** Whether each lot is counted separately. */
-    public boolean byLot() {
-        return plan == Plan.FIRST;
+    /** Present if the first parts of each lot are measured; none of them may fail. */
+    public Optional<LotSamplingPlan> forLots() {
+        return plan == Plan.FIRST ? Optional.of(new LotSamplingPlan.Fixed(n, 0)) : Optional.empty();
     }
 }

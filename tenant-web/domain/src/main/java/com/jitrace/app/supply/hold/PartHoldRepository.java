@@ -79,6 +79,10 @@ public interface PartHoldRepository {
         return session().find(PartHold.class, id).target();
     }
 
+    /** Those in force that were placed for a cause. */
+    @HQL("from PartHold where liftedAt = 0 and placedBy = :cause")
+    List<PartHold> inForceFor(String cause);
+
     /** Lifts those that were placed for a cause, and returns them. */
     default List<PartHold.Target> liftFor(String cause, long now) {
         List<PartHold.Target> held = targets(Sql.of("placed_by = ?", cause));

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 public enum StandardHoldReasons {
     SENT_BACK_BEFORE,
     CAME_TWICE,
+    SAMPLE_FAILED,
     CRITICAL_FAULT,
     RECALLED,
     HELD,

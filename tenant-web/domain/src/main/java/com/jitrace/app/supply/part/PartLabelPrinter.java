@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Prints the labels of a batch that was drawn for a supplier. They have no hidden code, and each file is entered in the brand's security log. */
@@ -54,22 +55,37 @@ public class PartLabelPrinter {
                 .filter(draw -> draw.ref().equals(ref) && draw.there() && first >= 0 && first < draw.count())
                 .findFirst()
                 .flatMap(
-                        draw -> print(ref, first, draw.name(), unitOfWork.user().organisationName()));
+                        draw -> print(ref, first, draw.name(), unitOfWork.user().organisationName(), List.of()));
     }
 
-    /** For a batch of the signed-in manufacturer; the caller has checked that it belongs to a supplier's sheet. */
+    /**
+     * For a batch of the signed-in manufacturer; the caller has checked that it belongs to a supplier's sheet.
+     *
+     * @param first the number of the first label, from 0
+     * @param boxes each gets one label in place of those of its pieces
+     */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
-    public byte[] printOwn(String ref, int first, String part, String maker) {
-        return print(ref, first, part, maker).orElseThrow();
+    public byte[] printOwn(String ref, int first, String part, String maker, List<PartsBoxLabel> boxes) {
+        return print(ref, first, part, maker, boxes).orElseThrow();
     }
 
-    private Optional<byte[]> print(String ref, int first, String part, String maker) {
+    private Optional<byte[]> print(String ref, int first, String part, String maker, List<PartsBoxLabel> boxes) {
         SignedInUser who = unitOfWork.user();
         IssuedBatch batch = itemCodeAccessService.findBatch(ref).orElseThrow();
-        int end = Math.min(batch.batchCount(), first + PartLabel.LABELS_PER_FILE_MAX);
+        Map<Integer, PartsBoxLabel> boxAt = boxes.stream().collect(Collectors.toMap(PartsBoxLabel::first, box -> box));
+        int[] indices = IntStream.iterate(
+                        0,
+                        index -> index < batch.batchCount(),
+                        index -> index
+                                + Optional.ofNullable(boxAt.get(index))
+                                        .map(PartsBoxLabel::count)
+                                        .orElse(1))
+                .skip(first)
+                .limit(PartLabel.LABELS_PER_FILE_MAX)
+                .toArray();
         BaseUrl address = labelAddressFinder.of(batch.brand());
         return itemCodeAccessService
-                .open(who.organisation(), ItemCodeAccessService.CodePurpose.DRAWN_LIST, ref, end - first)
+                .open(who.organisation(), ItemCodeAccessService.CodePurpose.DRAWN_LIST, ref, indices.length)
                 .filter(codes -> !codes.isAdopted())
                 .map(codes -> {
                     NavigableMap<Integer, StoredPartRecord> records = new TreeMap<>();
@@ -77,12 +93,24 @@ public class PartLabelPrinter {
                             .inTransaction(() -> partMakerQueries.records(ref))
                             .forEach(one -> records.put(one.first(), one));
                     log.record(who, SecurityEvent.Kind.EXPORT, ref + ".pdf");
-                    return PartLabel.pdf(IntStream.range(first, end)
+                    return PartLabel.pdf(IntStream.of(indices)
                             .mapToObj(index -> {
-                                String code = codes.code(index).value();
                                 Optional<StoredPartRecord> record = Optional.ofNullable(records.floorEntry(index))
                                         .map(Map.Entry::getValue)
                                         .filter(one -> index <= one.last());
+                                String serial =
+                                        record.map(StoredPartRecord::serial).orElse("");
+                                String lot = line(
+                                        "LOT ",
+                                        record.map(StoredPartRecord::lot).orElse(""));
+                                PartsBoxLabel box = boxAt.get(index);
+                                if (box != null) {
+                                    return new PartLabel(
+                                            box.number(),
+                                            box.number(),
+                                            List.of(lot, "QTY " + box.count(), line("BOX ", serial), part, maker));
+                                }
+                                String code = codes.code(index).value();
                                 // GS1 allows a number for use within a company in no Digital Link
                                 String link = batch.gtin().isInternal()
                                         ? address.value() + "/c/" + code
@@ -90,20 +118,13 @@ public class PartLabelPrinter {
                                 return new PartLabel(
                                         link,
                                         code,
-                                        List.of(
-                                                record.map(StoredPartRecord::serial)
-                                                        .filter(one -> !one.isEmpty())
-                                                        .map("S/N "::concat)
-                                                        .orElse(""),
-                                                record.map(StoredPartRecord::lot)
-                                                        .filter(one -> !one.isEmpty())
-                                                        .map("LOT "::concat)
-                                                        .orElse(""),
-                                                part,
-                                                maker,
-                                                ref + " no. " + (index + 1)));
+                                        List.of(line("S/N ", serial), lot, part, maker, ref + " no. " + (index + 1)));
                             })
                             .toList());
                 });
+    }
+
+    private static String line(String caption, String value) {
+        return value.isEmpty() ? "" : caption + value;
     }
 }

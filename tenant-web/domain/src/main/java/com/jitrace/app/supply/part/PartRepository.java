@@ -19,6 +19,9 @@ import org.hibernate.Session;
 public class PartRepository {
     record BatchInCase(String unit, String ref) {}
 
+    /** The parts of one record, with the number of their lot. */
+    public record LotRange(String lot, String ref, int firstIndex, int lastIndex) {}
+
     private final Session session;
 
     @Inject
@@ -107,6 +110,15 @@ public class PartRepository {
         return Sql.of("""
                 SELECT lot, ref, first_index, last_index FROM part_record r
                 WHERE lot <> '' AND NOT EXISTS (SELECT 1 FROM outbox o WHERE o.id = r.outbox_id AND o.state = 'REFUSED')""");
+    }
+
+    /** The records of the lot that this part's record names: those of the same maker, part number and lot number. None if it names no lot. */
+    public List<LotRange> lotAround(String ref, int index) {
+        return Sql.of("""
+                SELECT r.lot, r.ref, r.first_index, r.last_index FROM part_record own
+                JOIN part_record r ON r.lot = own.lot AND r.product_id = own.product_id AND r.author_party = own.author_party
+                WHERE own.ref = ? AND ? BETWEEN own.first_index AND own.last_index AND own.lot <> '' AND HEX(r.lot) = HEX(own.lot)
+                  AND NOT EXISTS (SELECT 1 FROM outbox o WHERE o.id IN (r.outbox_id, own.outbox_id) AND o.state = 'REFUSED')""", ref, index).list(session, LotRange.class);
     }
 
     /** Whether parts of these part numbers that have serials of their own are recorded with this lot or heat. */

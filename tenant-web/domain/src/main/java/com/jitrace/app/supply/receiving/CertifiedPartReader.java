@@ -128,7 +128,7 @@ final class CertifiedPartReader {
                         new GatePartItem(product, ref, index),
                         record.map(GatePartRecordQueries.RecordFacts::lot)
                                 .filter(lot -> !lot.isEmpty())
-                                .orElse(state.lot()),
+                                .orElse(state.lot().isEmpty() ? ref : state.lot()),
                         enteredFor.filter(maker -> sender.isEmpty()).orElse(sender),
                         units.isEmpty() ? "" : units.getLast(),
                         facts(index, state, warnings(run, index), enteredFor),

@@ -5,7 +5,11 @@ import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.gate.ReceivingGate;
@@ -78,6 +82,26 @@ public class DecidedScanQueries {
                                 .list()
                                 .stream()
                                 .map(scan -> view(scan))
+                                .toList()));
+    }
+
+    /** All decisions of an open or a closed gate, newest first. */
+    public ListRows<View> page(String gate, ListQuery query) {
+        OrganisationId self = user.required().organisation();
+        SqlList list = new SqlList(
+                        "id",
+                        Sql.of(
+                                "receiving_scan WHERE gate_id = ? AND ?",
+                                Sql.ascii(gate),
+                                SqlList.containing(query.text(), "seen, words, decided_by_name")),
+                        "place DESC")
+                .sortable("when", "place");
+        return databases
+                .inTransaction(self, () -> list.keys(session, query))
+                .load(ids -> databases.inTransaction(
+                        self,
+                        () -> session.findMultiple(GateScan.class, ids).stream()
+                                .map(this::view)
                                 .toList()));
     }
 

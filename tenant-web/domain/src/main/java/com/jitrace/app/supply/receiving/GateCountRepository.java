@@ -3,8 +3,6 @@ package com.jitrace.app.supply.receiving;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.hibernate.Session;
 
@@ -19,18 +17,13 @@ class GateCountRepository {
         this.session = session;
     }
 
-    void add(Map<GateDecisionCounts.Id, List<GatePartFacts>> parts) {
-        Sql.insert(
-                session,
-                "INSERT INTO receiving_gate_count (gate_id, product_id, lot, judged)",
-                parts.entrySet().stream()
-                        .map(one -> List.of(
-                                one.getKey().gateId(),
-                                one.getKey().productId(),
-                                one.getKey().lot(),
-                                one.getValue().size()))
-                        .toList(),
-                " ON DUPLICATE KEY UPDATE judged = judged + VALUES(judged)");
+    void add(GateDecisionCounts.Id id, int parts) {
+        Sql.of(
+                        "INSERT INTO receiving_gate_count (gate_id, product_id, judged) VALUES (?, ?, ?) ON DUPLICATE KEY UPDATE judged = judged + VALUES(judged)",
+                        id.gateId(),
+                        id.productId(),
+                        parts)
+                .execute(session);
     }
 
     Optional<GateDecisionCounts> find(GateDecisionCounts.Id id) {

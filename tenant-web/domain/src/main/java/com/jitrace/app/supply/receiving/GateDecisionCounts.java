@@ -6,13 +6,12 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Table;
 import java.io.Serializable;
 
-/** How many parts of a part number, or of one of its lots, a gate has judged. */
+/** How many parts of a part number a gate has let in, for measuring every n-th. */
 @Entity
 @Table(name = "receiving_gate_count")
 public class GateDecisionCounts {
-    /** The lot is "" when the whole part number is counted. */
     @Embeddable
-    public record Id(String gateId, String productId, String lot) implements Serializable {}
+    public record Id(String gateId, String productId) implements Serializable {}
 
     @EmbeddedId
     private Id id;

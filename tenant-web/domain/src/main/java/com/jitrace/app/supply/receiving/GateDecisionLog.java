@@ -29,14 +29,29 @@ import java.util.Optional;
 @ApplicationScoped
 class GateDecisionLog {
 
-    /** A decision to be stored, with the parts as it leaves them. */
+    /**
+     * A decision to be stored, with the parts as it leaves them.
+     *
+     * @param wordsChinese a rule's text, of which the words are the English form; "" for a person's words
+     */
     record Entry(
             GateDecisionRecord.Scan scan,
             Optional<? extends GateScannedGoods> arrival,
             GateDecision decision,
             List<GatePartFacts> parts,
             String words,
-            String overrules) {
+            String overrules,
+            String wordsChinese) {
+        Entry(
+                GateDecisionRecord.Scan scan,
+                Optional<? extends GateScannedGoods> arrival,
+                GateDecision decision,
+                List<GatePartFacts> parts,
+                String words,
+                String overrules) {
+            this(scan, arrival, decision, parts, words, overrules, "");
+        }
+
         boolean is(GateRefusalReason reason) {
             return decision.reasons().contains(reason);
         }
@@ -95,7 +110,7 @@ class GateDecisionLog {
                 && !gateScanRepository.isObserved(verdict, entry.arrival().get())) {
             row = outbox.addUnhurried(brandParty, subject(entry), who, statements(entry, brandParty, details));
         }
-        GateScan scan = new GateScan(verdict, doc, row);
+        GateScan scan = new GateScan(verdict, doc, row, entry.wordsChinese());
         gateScanRepository.insert(scan);
         gate.decided(doc);
         gatePartStateRepository.keep(scan, entry.parts());

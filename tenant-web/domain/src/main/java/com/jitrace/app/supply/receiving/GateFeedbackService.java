@@ -12,6 +12,7 @@ import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.GateVerdictKind;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.BilingualText;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -45,7 +46,7 @@ public class GateFeedbackService {
             int parts,
             ItemStateRun.Span among,
             long at,
-            String ruleText) {}
+            BilingualText ruleText) {}
 
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;

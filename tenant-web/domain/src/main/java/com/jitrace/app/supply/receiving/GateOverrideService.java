@@ -11,10 +11,11 @@ import com.jitrace.app.organisation.approval.ApprovalRequestContent;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.supply.decision.GateDecision;
-import com.jitrace.app.supply.decision.GatePartItem;
 import com.jitrace.app.supply.decision.GatePartStatus;
 import com.jitrace.app.supply.decision.GateRefusalReason;
+import com.jitrace.app.supply.decision.GateScanFacts;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
+import com.jitrace.app.supply.gate.GatePartNumberCoverage;
 import com.jitrace.app.supply.gate.GatePartNumberRepository;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.gate.ReceivingGateRepository;
@@ -31,7 +32,7 @@ import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 
 /**
- * Lets a part in that a gate did not accept: one user requests it with a reason, and an administrator decides who neither requested nor scanned it.
+ * Lets a part or a whole unit in that a gate did not accept: one user requests it with a reason, and an administrator decides who neither requested nor scanned it.
  * Only some reasons can be overruled, never those that come from the code, the chain or an authorisation.
  */
 @ApplicationScoped
@@ -61,6 +62,7 @@ public class GateOverrideService implements ApprovalHandler {
     private final ReceivingGateRepository receivingGateRepository;
     private final GateForScanQueries gateForScanQueries;
     private final GateScanRepository gateScanRepository;
+    private final UnitFactCollector unitFactCollector;
 
     @Inject
     GateOverrideService(
@@ -73,7 +75,9 @@ public class GateOverrideService implements ApprovalHandler {
             GatePartNumberRepository gatePartNumberRepository,
             ReceivingGateRepository receivingGateRepository,
             GateForScanQueries gateForScanQueries,
-            GateScanRepository gateScanRepository) {
+            GateScanRepository gateScanRepository,
+            UnitFactCollector unitFactCollector) {
+        this.unitFactCollector = unitFactCollector;
         this.databases = databases;
         this.partFactCollector = partFactCollector;
         this.gateDecisionLog = gateDecisionLog;
@@ -108,14 +112,16 @@ public class GateOverrideService implements ApprovalHandler {
             if (trouble.isPresent()) {
                 return new NotAsked(trouble.get());
             }
-            GatePartItem item = found.item().orElseThrow();
             CanonicalJson content = CanonicalJson.EMPTY
                     .with("brandParty", self.brandParty())
                     .with("parties", List.copyOf(self.parties()))
                     .with("scan", scan)
                     .with("words", words.strip())
-                    .with(ApprovalRequest.WRONG, wrong(self, item));
-            String subject = item.ref() + "/" + item.index();
+                    .with(ApprovalRequest.WRONG, wrong(parts(self, found)));
+            String subject = found.item()
+                    .map(item -> item.ref() + "/" + item.index())
+                    .orElseGet(() ->
+                            unitFactCollector.label(found.unit().orElseThrow().id()));
             return new Asked(approvalService
                     .ask(new ApprovalRequestContent(KIND, subject, content))
                     .id());
@@ -167,31 +173,40 @@ public class GateOverrideService implements ApprovalHandler {
     }
 
     /** For the second person, in no language: the part number, and each deviating value with the specified one. */
-    private String wrong(OrganisationParties self, GatePartItem item) {
-        String values =
-                partFactCollector.now(self, item.ref(), item.index()).orElseThrow().standing().findings().stream()
-                        .map(SpecificationDeviation::deviation)
-                        .map(one -> one.name() + " "
-                                + (one.found().isEmpty() ? "–" : SpecificationCharacteristic.asDrawn(one.found()))
-                                + " (" + SpecificationCharacteristic.asDrawn(one.expected()) + ")")
+    private String wrong(List<GatePartFacts> parts) {
+        String values = parts.stream()
+                .flatMap(part -> part.standing().findings().stream())
+                .map(SpecificationDeviation::deviation)
+                .map(one -> one.name() + " "
+                        + (one.found().isEmpty() ? "–" : SpecificationCharacteristic.asDrawn(one.found()))
+                        + " (" + SpecificationCharacteristic.asDrawn(one.expected()) + ")")
+                .distinct()
+                .limit(FINDINGS_SHOWN_MAX)
+                .collect(Collectors.joining("; "));
+        String name = (parts.size() > 1 ? parts.size() + " × " : "")
+                + parts.stream()
+                        .map(part -> part.item().product())
                         .distinct()
-                        .limit(FINDINGS_SHOWN_MAX)
-                        .collect(Collectors.joining("; "));
-        String name = String.join("", productRepository.nameOf(item.product()));
+                        .map(product -> String.join("", productRepository.nameOf(product)))
+                        .collect(Collectors.joining(" + "));
         return values.isEmpty() ? name : name + ", " + values;
     }
 
     /** Key of a text that says why this decision cannot be overruled now; empty when it can. */
     private Optional<String> trouble(OrganisationParties self, GateScan scan) {
-        if (scan.item().isEmpty() || !scan.judged().isOverridable()) {
+        if (scan.goods().isEmpty() || !scan.judged().isOverridable()) {
             return Optional.of("receiving.override-never");
         }
-        GatePartItem item = scan.item().get();
-        GatePartFacts part =
-                partFactCollector.now(self, item.ref(), item.index()).orElseThrow();
-        List<GateRefusalReason> now = part.decision(gatePartNumberRepository.expectation(scan.gateId()))
-                .reasons();
-        if (part.standing().state() != GatePartStatus.ASIDE) {
+        List<GatePartFacts> parts = parts(self, scan);
+        GatePartNumberCoverage expected = gatePartNumberRepository.expectation(scan.gateId());
+        List<GateRefusalReason> now = parts.stream()
+                .flatMap(part -> (scan.unit().isPresent()
+                                ? part.ownReasons(expected)
+                                : part.decision(expected).reasons())
+                        .stream())
+                .distinct()
+                .toList();
+        if (parts.isEmpty() || parts.stream().anyMatch(part -> part.standing().state() != GatePartStatus.ASIDE)) {
             return Optional.of("receiving.override-old");
         }
         if (!now.stream().allMatch(GateRefusalReason::isOverridable)) {
@@ -201,12 +216,25 @@ public class GateOverrideService implements ApprovalHandler {
         return scan.reasons().containsAll(now) ? Optional.empty() : Optional.of("receiving.override-old");
     }
 
+    /** The decision's part as it stands now, or the parts of its unit while that lies unopened at the gate. */
+    private List<GatePartFacts> parts(OrganisationParties self, GateScan scan) {
+        return scan.item()
+                .flatMap(item -> partFactCollector.now(self, item.ref(), item.index()))
+                .map(List::of)
+                .or(() -> scan.unit()
+                        .flatMap(unit -> unitFactCollector.now(self, unit.id()))
+                        .filter(unit -> unit.where() == GateScanFacts.Whereabouts.ARRIVING
+                                && unit.foreign().isEmpty())
+                        .map(GateUnitFacts::parts))
+                .orElse(List.of());
+    }
+
     @Override
     public String kind() {
         return KIND;
     }
 
-    /** It concerns one part, and the line waits. */
+    /** It concerns one delivery, and the line waits. */
     @Override
     public boolean needsRecentFactor() {
         return false;
@@ -224,9 +252,11 @@ public class GateOverrideService implements ApprovalHandler {
         Optional<GateMovement> receipt = databases.inTransaction(self.organisation(), () -> {
             GateScan scan =
                     gateScanRepository.find(request.content().text("scan")).orElseThrow();
-            GatePartItem item = scan.item().orElseThrow();
-            List<GatePartFacts> part = partFactCollector.certified(self, item.ref(), item.index());
-            return gateForScanQueries.movementAt(scan.gateId(), AuthorisableAct.RECEIVE, item.goods(), part);
+            return gateForScanQueries.movementAt(
+                    scan.gateId(),
+                    AuthorisableAct.RECEIVE,
+                    scan.goods().orElseThrow().goods(),
+                    parts(self, scan));
         });
         return receipt.flatMap(one -> partFactCollector.refusal(self.organisation(), one))
                 .map(refusal -> new Hindered(refusal.code(), refusal.textArguments()));
@@ -250,18 +280,17 @@ public class GateOverrideService implements ApprovalHandler {
         if (trouble.isPresent()) {
             return new Hindered(trouble.get(), "");
         }
-        GatePartItem item = scan.item().orElseThrow();
-        GatePartFacts part =
-                partFactCollector.now(self, item.ref(), item.index()).orElseThrow();
         GateScan entered = gateDecisionLog.enter(
                 gate.get(),
                 self.brandParty(),
                 decider,
                 new GateDecisionLog.Entry(
                         gateDecisionLog.later(scan.seen(), scan.measured()),
-                        scan.item(),
+                        scan.goods(),
                         GateDecision.because(List.of()),
-                        List.of(part.becomes(GatePartStatus.IN, List.of())),
+                        parts(self, scan).stream()
+                                .map(part -> part.becomes(GatePartStatus.IN, List.of()))
+                                .toList(),
                         content.text("words"),
                         scan.id()));
         return new Executed("submission:" + entered.outboxId());

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /**
  * One part with all that a gate decides by: the chain's facts, its maker's values and earlier decisions.
  *
- * @param lot by which the sample is counted: the one that its maker wrote, else the chain's, else ""
+ * @param lot by which the sample is counted: the one that its maker wrote, else the chain's, else its batch of codes
  * @param sender the party that shipped it here, or "" when that is not known
  * @param unit the outermost unit around it, or ""
  * @param entered whether this organisation has signed its record for its supplier
@@ -58,6 +58,24 @@ record GatePartFacts(
 
     GatePartFacts with(GatePartState next) {
         return new GatePartFacts(item, lot, sender, unit, facts, next, entered);
+    }
+
+    /** The same part after a hold was placed on it. */
+    GatePartFacts held() {
+        GateScanFacts.Warnings before = facts.warnings();
+        return new GatePartFacts(
+                item,
+                lot,
+                sender,
+                unit,
+                new GateScanFacts.Known(
+                        facts.product(),
+                        facts.where(),
+                        facts.authorisedThen(),
+                        facts.authorisedNow(),
+                        new GateScanFacts.Warnings(before.recalled(), true, before.expired(), before.lasting())),
+                standing,
+                entered);
     }
 
     GatePartFacts loose() {

@@ -22,7 +22,12 @@ record GatePartState(
     enum Sample {
         NONE,
         DUE,
-        PASSED
+        PASSED,
+        FAILED;
+
+        boolean isMeasured() {
+            return this == PASSED || this == FAILED;
+        }
     }
 
     GatePartState with(Sample next) {

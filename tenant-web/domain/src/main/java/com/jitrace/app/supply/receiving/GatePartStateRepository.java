@@ -12,6 +12,7 @@ import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.BilingualText;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -33,14 +34,15 @@ class GatePartStateRepository {
      */
     private static final String DECISIONS = """
         SELECT p.name, s.ref, s.findings, s.reasons, COUNT(*) AS parts, MIN(s.item_index) AS first, MAX(s.item_index) AS last, MAX(s.changed_at) AS at,
-            REGEXP_REPLACE(COALESCE(r.words, ''), '^[0-9A-Za-z/-]+: ', '') AS rule_text
+            REGEXP_REPLACE(COALESCE(r.words, ''), '^[0-9A-Za-z/-]+: ', '') AS rule_text,
+            REGEXP_REPLACE(COALESCE(NULLIF(r.words_chinese, ''), r.words, ''), '^[0-9A-Za-z/-]+(: |：)', '') AS rule_text_chinese
         FROM part_allotment a JOIN part_draw d ON d.allotment_id = a.id JOIN product p ON p.id = a.product_id
         JOIN receiving_part s ON s.ref = d.ref
         LEFT JOIN receiving_scan r ON r.id = s.scan_id AND r.reasons IN ('AGAINST_RULE', 'AGAINST_RULE ACCEPTED_OFFLINE')
         WHERE a.party_id = ? AND s.changed_at > ?
           AND (s.state IN ('IN', 'RETURNED')
             OR s.state = 'ASIDE' AND (s.refused_for <> '' AND s.reasons <> '' OR s.reasons LIKE '%AGAINST_RULE%'))
-        GROUP BY p.name, s.ref, s.findings, s.reasons, rule_text, s.changed_at DIV 86400000""";
+        GROUP BY p.name, s.ref, s.findings, s.reasons, rule_text, rule_text_chinese, s.changed_at DIV 86400000""";
 
     private static final int ROWS_AT_ONCE = 500;
     private static final String READ = """
@@ -238,6 +240,6 @@ class GatePartStateRepository {
                         row.getInt("parts"),
                         new ItemStateRun.Span(row.getInt("first"), row.getInt("last")),
                         row.getLong("at"),
-                        row.getString("rule_text")));
+                        new BilingualText(row.getString("rule_text"), row.getString("rule_text_chinese"))));
     }
 }

@@ -15,7 +15,6 @@ import com.jitrace.app.supply.gate.GatePartNumberCoverage;
 import com.jitrace.app.supply.gate.GatePartNumberRepository;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.gate.ReceivingGateRepository;
-import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.AuthorisableAct;
@@ -60,9 +59,8 @@ public class GateReturnService {
     private final GateDecisionLog gateDecisionLog;
     private final GatePartNumberRepository gatePartNumberRepository;
     private final ReceivingGateRepository receivingGateRepository;
-    private final PartRepository partRepository;
-    private final GateCountRepository gateCountRepository;
     private final GatePartStateRepository gatePartStateRepository;
+    private final GateSampler gateSampler;
 
     @Inject
     GateReturnService(
@@ -73,9 +71,9 @@ public class GateReturnService {
             GateDecisionLog gateDecisionLog,
             GatePartNumberRepository gatePartNumberRepository,
             ReceivingGateRepository receivingGateRepository,
-            PartRepository partRepository,
-            GateCountRepository gateCountRepository,
-            GatePartStateRepository gatePartStateRepository) {
+            GatePartStateRepository gatePartStateRepository,
+            GateSampler gateSampler) {
+        this.gateSampler = gateSampler;
         this.unitOfWork = unitOfWork;
         this.readModelQueries = readModelQueries;
         this.partFactCollector = partFactCollector;
@@ -83,8 +81,6 @@ public class GateReturnService {
         this.gateDecisionLog = gateDecisionLog;
         this.gatePartNumberRepository = gatePartNumberRepository;
         this.receivingGateRepository = receivingGateRepository;
-        this.partRepository = partRepository;
-        this.gateCountRepository = gateCountRepository;
         this.gatePartStateRepository = gatePartStateRepository;
     }
 
@@ -206,8 +202,10 @@ public class GateReturnService {
         });
     }
 
-    private Outcome open(OrganisationParties self, GateUnitFacts unit) {
-        ReceivingGate gate = gatePartStateRepository.gate(unit.parts());
+    private Outcome open(OrganisationParties self, GateUnitFacts found) {
+        ReceivingGate gate = gatePartStateRepository.gate(found.parts());
+        GateSampler.AtGate sample = gateSampler.at(gate);
+        GateUnitFacts unit = found.with(sample.withStops(found.parts()));
         if (gate.isClosed()) {
             return new NotCleared("receiving.no-gate");
         }
@@ -217,11 +215,14 @@ public class GateReturnService {
             return new NotCleared("receiving.open-never");
         }
         GatePartNumberCoverage expected = gatePartNumberRepository.expectation(gate.id());
-        GateSampler sample = new GateSampler(partRepository, gateCountRepository, gate);
+
         List<GatePartFacts> good = unit.good(expected);
         boolean in = !good.isEmpty() && sample.missing(good) == 0;
         if (in) {
             sample.count(good);
+        } else if (unit.parts().getFirst().entered() && sample.isOneLotOfPieces(unit.parts())) {
+            // the pieces have no labels, so they could never be scanned one by one
+            return new NotCleared("receiving.open-lot");
         }
         List<GatePartFacts> parts = unit.parts().stream()
                 .map(part -> {

@@ -8,6 +8,8 @@ import com.jitrace.app.supply.decision.GateScannedGoods;
 import com.jitrace.app.supply.decision.GateVerdictKind;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.app.supply.specification.SpecificationCharacteristic;
+import com.jitrace.app.text.BilingualText;
+import com.jitrace.app.text.Language;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -53,6 +55,7 @@ public class GateScan {
 
     private String reasons;
     private String words;
+    private String wordsChinese;
     private String measured;
     private @Nullable String overrules;
     private String doc;
@@ -65,7 +68,8 @@ public class GateScan {
     @SuppressWarnings("NullAway.Init")
     protected GateScan() {}
 
-    GateScan(GateDecisionRecord verdict, String doc, long outboxId) {
+    GateScan(GateDecisionRecord verdict, String doc, long outboxId, String wordsChinese) {
+        this.wordsChinese = wordsChinese;
         this.id = verdict.id();
         this.gateId = verdict.gateId();
         this.place = verdict.place();
@@ -138,6 +142,10 @@ public class GateScan {
                 .map(known -> new GatePartUnit(known, unitParts, GatePartUnit.read(troubles)));
     }
 
+    Optional<GateScannedGoods> goods() {
+        return item().<GateScannedGoods>map(item -> item).or(this::unit);
+    }
+
     public GateVerdictKind decision() {
         return decision;
     }
@@ -185,6 +193,17 @@ public class GateScan {
     /** The user's remark, the text of the rule that refused the receipt, or "". */
     public String words() {
         return words;
+    }
+
+    /** The same with a rule's text in the reader's language. */
+    public String words(Language language) {
+        return new BilingualText(words, wordsChinese.isEmpty() ? words : wordsChinese).in(language);
+    }
+
+    /** Present if a rule refused the receipt. */
+    public Optional<BilingualText> ruleText() {
+        return Optional.of(BilingualText.by(this::words))
+                .filter(text -> reasons().contains(GateRefusalReason.AGAINST_RULE) && !words.isEmpty());
     }
 
     /** The measurements as JSON, or "". */

@@ -8,12 +8,12 @@ import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.GatePartItem;
 import com.jitrace.app.supply.decision.GatePartStatus;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.gate.GatePartNumberCoverage;
 import com.jitrace.app.supply.gate.GatePartNumberRepository;
 import com.jitrace.app.supply.gate.ReceivingGate;
-import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -38,10 +38,9 @@ class GateSnapshotCollector {
     private final PartFactCollector partFactCollector;
     private final ProductRepository productRepository;
     private final GatePartNumberRepository gatePartNumberRepository;
-    private final PartRepository partRepository;
-    private final GateCountRepository gateCountRepository;
     private final GatePartStateRepository gatePartStateRepository;
     private final GateForScanQueries gateForScanQueries;
+    private final GateSampler gateSampler;
 
     @Inject
     GateSnapshotCollector(
@@ -51,10 +50,10 @@ class GateSnapshotCollector {
             PartFactCollector partFactCollector,
             ProductRepository productRepository,
             GatePartNumberRepository gatePartNumberRepository,
-            PartRepository partRepository,
-            GateCountRepository gateCountRepository,
             GatePartStateRepository gatePartStateRepository,
-            GateForScanQueries gateForScanQueries) {
+            GateForScanQueries gateForScanQueries,
+            GateSampler gateSampler) {
+        this.gateSampler = gateSampler;
         this.readModelQueries = readModelQueries;
 
         this.unitLabelRepository = unitLabelRepository;
@@ -62,8 +61,6 @@ class GateSnapshotCollector {
         this.partFactCollector = partFactCollector;
         this.productRepository = productRepository;
         this.gatePartNumberRepository = gatePartNumberRepository;
-        this.partRepository = partRepository;
-        this.gateCountRepository = gateCountRepository;
         this.gatePartStateRepository = gatePartStateRepository;
         this.gateForScanQueries = gateForScanQueries;
     }
@@ -81,7 +78,8 @@ class GateSnapshotCollector {
                         : GateSnapshotService.ARRIVALS_MAX);
         List<GatePartFacts> parts =
                 gatePartStateRepository.complete(partFactCollector.certified(self, incoming.runs()), height);
-        GateSampler sample = new GateSampler(partRepository, gateCountRepository, gate);
+        GateSampler.AtGate sample = gateSampler.at(gate);
+        Set<GatePartItem> undecided = sample.ofUndecidedLots(parts);
         List<GateSnapshotEncoder.Arrival> arrivals = new ArrayList<>();
         parts.stream().collect(Collectors.groupingBy(part -> part.item().ref())).forEach((ref, some) -> {
             String product = some.getFirst().item().product();
@@ -95,7 +93,9 @@ class GateSnapshotCollector {
                 String printed = codes.serial(index)
                         .map(serial -> asScanned(serial.name()))
                         .orElseGet(() -> codes.code(index).value());
-                boolean waits = measured || part.standing().state() == GatePartStatus.MEASURE;
+                boolean waits = measured
+                        || (part.unit().isEmpty() && undecided.contains(part.item()))
+                        || part.standing().state() == GatePartStatus.MEASURE;
                 arrivals.add(new GateSnapshotEncoder.Arrival(
                         GateSnapshotEncoder.codeHash(salt, printed),
                         name,
@@ -121,7 +121,7 @@ class GateSnapshotCollector {
 
     /** The outermost units that have an SSCC. */
     private List<GateSnapshotEncoder.Arrival> units(
-            List<GatePartFacts> parts, GateSampler sample, GatePartNumberCoverage expected, String salt) {
+            List<GatePartFacts> parts, GateSampler.AtGate sample, GatePartNumberCoverage expected, String salt) {
         List<GateSnapshotEncoder.Arrival> units = new ArrayList<>();
         parts.stream()
                 .filter(part -> !part.unit().isEmpty())
@@ -130,7 +130,12 @@ class GateSnapshotCollector {
                     GateDecision decision = GateDecision.because(inside.stream()
                                     .flatMap(part -> part.ownReasons(expected).stream())
                                     .toList())
-                            .and(sample.missing(inside) > 0 ? List.of(GateRefusalReason.SAMPLE_IN_UNIT) : List.of());
+                            .and(
+                                    sample.missing(inside) > 0
+                                                    || !sample.ofUndecidedLots(inside)
+                                                            .isEmpty()
+                                            ? List.of(GateRefusalReason.SAMPLE_IN_UNIT)
+                                            : List.of());
                     unitLabelRepository
                             .sscc(unit)
                             .ifPresent(sscc -> units.add(new GateSnapshotEncoder.Arrival(

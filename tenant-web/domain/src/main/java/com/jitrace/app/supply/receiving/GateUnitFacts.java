@@ -29,6 +29,10 @@ record GateUnitFacts(
         return new GateUnitFacts(id, moved, now, foreign);
     }
 
+    GateUnitFacts with(List<GatePartFacts> newer) {
+        return new GateUnitFacts(id, where, newer, foreign);
+    }
+
     ScannedUnitFacts facts() {
         return new ScannedUnitFacts(
                 id,

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.lot.LotNameLookup;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
@@ -13,6 +14,7 @@ import com.jitrace.app.supply.gate.ReceivingGateRepository;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.hold.PartHoldChangedEvent;
 import com.jitrace.app.supply.hold.PartHoldRepository;
+import com.jitrace.app.supply.hold.StandardHoldReasons;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
@@ -62,6 +64,8 @@ public class PartHoldService {
     private final ReadModelQueries readModelQueries;
     private final PartQueries partQueries;
     private final LotNameLookup lotNameLookup;
+    private final LotInspectionRepository lotInspectionRepository;
+    private final ProductRepository productRepository;
 
     @Inject
     PartHoldService(
@@ -76,7 +80,11 @@ public class PartHoldService {
             GatePartStateRepository gatePartStateRepository,
             GateForScanQueries gateForScanQueries,
             ReadModelQueries readModelQueries,
-            PartQueries partQueries) {
+            PartQueries partQueries,
+            LotInspectionRepository lotInspectionRepository,
+            ProductRepository productRepository) {
+        this.productRepository = productRepository;
+        this.lotInspectionRepository = lotInspectionRepository;
         this.lotNameLookup = lotNameLookup;
         this.partQueries = partQueries;
         this.readModelQueries = readModelQueries;
@@ -184,7 +192,7 @@ public class PartHoldService {
             Optional<PartHold> liftable = partHoldRepository
                     .lock(id)
                     .filter(hold -> hold.isInForce() && !hold.placedBy().equals(who.accountId()));
-            liftable.ifPresent(hold -> {
+            liftable.map(this::withRestOfLot).orElse(List.of()).forEach(hold -> {
                 hold.lift(who, words, clock.millis());
                 gateForScanQueries.flush();
                 gatePartStateRepository.lifted(hold.target());
@@ -192,6 +200,27 @@ public class PartHoldService {
             });
             return liftable.isPresent();
         });
+    }
+
+    /** A lot that its sample stopped is released as a whole. */
+    private List<PartHold> withRestOfLot(PartHold hold) {
+        return lotInspectionRepository.stoppedBy(hold).isPresent()
+                ? partHoldRepository.inForceFor(hold.placedBy())
+                : List.of(hold);
+    }
+
+    /** The number and the part number of the lot whose failed sample placed this hold. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
+    public Optional<String> findStoppedLot(PartHold hold) {
+        return Optional.of(hold)
+                .filter(one -> one.reason().equals(StandardHoldReasons.SAMPLE_FAILED.stored()))
+                .flatMap(one -> databases.inTransaction(
+                        user.required().organisation(),
+                        () -> lotInspectionRepository
+                                .stoppedBy(one)
+                                .filter(lot -> !lot.number().isEmpty())
+                                .map(lot -> lot.number() + " · "
+                                        + String.join("", productRepository.nameOf(lot.productId())))));
     }
 
     /** The number and the product of a held lot; empty if it is another organisation's. */

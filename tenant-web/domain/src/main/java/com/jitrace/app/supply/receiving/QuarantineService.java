@@ -8,7 +8,6 @@ import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.GatePartStatus;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.GateScanFacts;
-import com.jitrace.app.supply.decision.GateScannedGoods;
 import com.jitrace.app.supply.decision.GateVerdictKind;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.gate.ReceivingGateRepository;
@@ -115,7 +114,7 @@ public class QuarantineService {
         partOrderDeliveryRepository.reopen(parts);
         GateDecisionLog.Entry entry = new GateDecisionLog.Entry(
                 gateDecisionLog.later(scan.seen(), ""),
-                scan.item().<GateScannedGoods>map(item -> item).or(scan::unit),
+                scan.goods(),
                 GateDecision.because(List.of(GateRefusalReason.PUT_ASIDE)),
                 parts,
                 words,

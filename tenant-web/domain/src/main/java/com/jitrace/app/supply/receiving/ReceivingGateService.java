@@ -7,7 +7,6 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.gate.GateExpectedPartNumber;
 import com.jitrace.app.supply.gate.GatePartNumberRepository;
 import com.jitrace.app.supply.gate.GateSettingsInput;
 import com.jitrace.app.supply.gate.ReceivingGate;
@@ -17,10 +16,15 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
-/** Opens and closes receiving gates. While a gate is open for a part number, parts of that number can be received only at gates. */
+/** Opens, changes and closes receiving gates. While a gate is open for a part number, parts of that number can be received only at gates. */
 @ApplicationScoped
 public class ReceivingGateService {
+    /** The code of the refusal to change a gate that the organisation does not have. */
+    public static final String UNKNOWN_GATE = "receiving.gate-unknown";
+
     private static final int ROWS_MAX = 200;
 
     public sealed interface Opening permits Opened, NotOpened {}
@@ -28,7 +32,7 @@ public class ReceivingGateService {
     public record Opened(String gate) implements Opening {}
 
     /**
-     * Not opened.
+     * Not opened or changed.
      *
      * @param code key of the text that says why
      */
@@ -66,36 +70,76 @@ public class ReceivingGateService {
 
     @Allowed(Role.BRAND_ADMIN)
     public Opening open(GateSettingsInput wish) {
-        SignedInUser who = unitOfWork.user();
-        if (wish.name().isEmpty()
-                || wish.name().length() > GateSettingsInput.TEXT_CHARACTERS_MAX
-                || wish.site().length() > GateSettingsInput.TEXT_CHARACTERS_MAX) {
-            return new NotOpened("receiving.gate-name");
+        return save(wish, SecurityEvent.Kind.GATE_OPENED, () -> {
+            ReceivingGate gate = new ReceivingGate(
+                    unitOfWork.newId(), wish, unitOfWork.user().accountId(), unitOfWork.now());
+            receivingGateRepository.insert(gate);
+            return gate;
+        });
+    }
+
+    /** Changes an open or a closed gate. Its decisions and the samples that were measured stay. */
+    @Allowed(Role.BRAND_ADMIN)
+    public Opening change(String gate, GateSettingsInput wish) {
+        return unitOfWork.readOnly(() -> receivingGateRepository.find(gate)).isEmpty()
+                ? new NotOpened(UNKNOWN_GATE)
+                : save(
+                        wish,
+                        SecurityEvent.Kind.GATE_CHANGED,
+                        () -> receivingGateRepository.find(gate).orElseThrow());
+    }
+
+    private Opening save(GateSettingsInput wish, SecurityEvent.Kind event, Supplier<ReceivingGate> gate) {
+        Optional<String> fault = fault(wish);
+        if (fault.isPresent()) {
+            return new NotOpened(fault.get());
         }
-        if (!AreaHierarchy.knownOnChain(wish.region())) {
-            return new NotOpened("receiving.gate-region");
-        }
-        if (wish.products().isEmpty() || wish.products().size() > GateSettingsInput.PRODUCTS_MAX) {
-            return new NotOpened("receiving.gate-parts");
-        }
-        Opening opening = unitOfWork.inDatabaseOf(who.organisation(), () -> open(who, wish));
+        Opening opening = unitOfWork.inTransaction(() -> {
+            receivingGateRepository.lockAll();
+            if (wish.products().stream()
+                    .anyMatch(product -> readModelQueries.product(product).isEmpty())) {
+                return new NotOpened("receiving.gate-part-unknown");
+            }
+            ReceivingGate saved = gate.get();
+            saved.change(wish);
+            gatePartNumberRepository.replace(saved.id(), wish.products());
+            return new Opened(saved.id());
+        });
         if (opening instanceof Opened) {
-            log.record(who, SecurityEvent.Kind.GATE_OPENED, wish.name());
+            log.record(unitOfWork.user(), event, wish.name());
         }
         return opening;
     }
 
-    private Opening open(SignedInUser who, GateSettingsInput wish) {
-        if (wish.products().stream()
-                .anyMatch(product -> readModelQueries.product(product).isEmpty())) {
-            return new NotOpened("receiving.gate-part-unknown");
+    private static Optional<String> fault(GateSettingsInput wish) {
+        if (wish.name().isEmpty()
+                || wish.name().length() > GateSettingsInput.TEXT_CHARACTERS_MAX
+                || wish.site().length() > GateSettingsInput.TEXT_CHARACTERS_MAX) {
+            return Optional.of("receiving.gate-name");
         }
-        ReceivingGate gate = new ReceivingGate(unitOfWork.newId(), wish, who.accountId(), unitOfWork.now());
-        receivingGateRepository.insert(gate);
-        gateForScanQueries.flush();
-        wish.products()
-                .forEach(product -> gatePartNumberRepository.insert(new GateExpectedPartNumber(gate.id(), product)));
-        return new Opened(gate.id());
+        if (!AreaHierarchy.knownOnChain(wish.region())) {
+            return Optional.of("receiving.gate-region");
+        }
+        return wish.products().isEmpty() || wish.products().size() > GateSettingsInput.PRODUCTS_MAX
+                ? Optional.of("receiving.gate-parts")
+                : Optional.empty();
+    }
+
+    /** Opens a closed gate again; false when there is no such gate, or it is open. */
+    @Allowed(Role.BRAND_ADMIN)
+    public boolean reopen(String gate) {
+        Optional<String> reopened = unitOfWork.inTransaction(() -> {
+            receivingGateRepository.lockAll();
+            return receivingGateRepository
+                    .find(gate)
+                    .filter(ReceivingGate::isClosed)
+                    .map(found -> {
+                        found.reopen();
+                        return found.name();
+                    });
+        });
+        reopened.ifPresent(name -> log.record(unitOfWork.user(), SecurityEvent.Kind.GATE_OPENED, name));
+        return reopened.isPresent();
     }
 
     /** Closes a gate. Its part numbers can then be received without a gate, unless another gate expects them. */
@@ -115,7 +159,18 @@ public class ReceivingGateService {
     /** The open gates, by name. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     public List<View> all() {
-        return unitOfWork.inTransaction(() -> receivingGateRepository.open(ROWS_MAX).stream()
+        return list(gate -> !gate.isClosed());
+    }
+
+    /** The open gates, and then the closed ones. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
+    public List<View> withClosed() {
+        return list(gate -> true);
+    }
+
+    private List<View> list(Predicate<ReceivingGate> wanted) {
+        return unitOfWork.inTransaction(() -> receivingGateRepository.all(ROWS_MAX).stream()
+                .filter(wanted)
                 .map(gate -> new View(gate, gatePartNumberRepository.of(gate.id())))
                 .toList());
     }

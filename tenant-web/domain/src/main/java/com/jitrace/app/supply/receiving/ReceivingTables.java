@@ -13,6 +13,7 @@ class ReceivingTables implements TableOwner {
     public List<DatabaseTable> tables() {
         return List.of(
                 DatabaseTable.ofOrganisation("receiving_gate_count"),
+                DatabaseTable.ofOrganisation("receiving_lot").exported(),
                 DatabaseTable.ofOrganisation("receiving_part").exported(),
                 DatabaseTable.ofOrganisation("receiving_scan").exported(),
                 DatabaseTable.ofOrganisation("receiving_wait").exported());

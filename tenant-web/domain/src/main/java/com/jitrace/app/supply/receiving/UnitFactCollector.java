@@ -4,13 +4,18 @@ import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.supply.decision.GateScanFacts;
 import com.jitrace.app.supply.decision.ScannedUnitFacts;
+import com.jitrace.app.supply.gate.GatePartNumberCoverage;
+import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -23,13 +28,19 @@ class UnitFactCollector {
     private final PartFactCollector partFactCollector;
     private final GatePartStateRepository gatePartStateRepository;
     private final UnitRepository unitRepository;
+    private final PartRepository partRepository;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
     UnitFactCollector(
             UnitLabelRepository unitLabelRepository,
             PartFactCollector partFactCollector,
             GatePartStateRepository gatePartStateRepository,
-            UnitRepository unitRepository) {
+            UnitRepository unitRepository,
+            PartRepository partRepository,
+            ReadModelQueries readModelQueries) {
+        this.readModelQueries = readModelQueries;
+        this.partRepository = partRepository;
         this.unitLabelRepository = unitLabelRepository;
         this.partFactCollector = partFactCollector;
         this.gatePartStateRepository = gatePartStateRepository;
@@ -43,6 +54,34 @@ class UnitFactCollector {
                 .flatMap(id -> unitRepository.find(id))
                 .filter(unit -> unitLabelRepository.concerns(unit, self.parties()))
                 .map(unit -> facts(self, unit));
+    }
+
+    /**
+     * The units that hold the pieces which a supplier recorded together under this lot or box number. Those that are on their way here go before
+     * those that are in.
+     */
+    List<String> boxesNumbered(OrganisationParties self, String seen, GatePartNumberCoverage expected) {
+        Map<GateScanFacts.Whereabouts, List<String>> boxes = partRepository.numbered(seen.strip()).stream()
+                .filter(record -> record.last() > record.first())
+                .filter(record -> expected.products().contains(record.productId())
+                        || expected.elsewhere().contains(record.productId()))
+                .flatMap(record -> ItemStateRun.within(
+                        readModelQueries.runs(record.ref(), record.first(), record.last()),
+                        record.first(),
+                        record.last())
+                        .stream())
+                .map(ItemStateRun::state)
+                .filter(state -> !state.unit().isEmpty())
+                .collect(Collectors.groupingBy(
+                        state -> PartFactCollector.whereabouts(self, state),
+                        Collectors.mapping(ItemState::unit, Collectors.toList())));
+        return boxes
+                .getOrDefault(
+                        GateScanFacts.Whereabouts.ARRIVING_IN_UNIT,
+                        boxes.getOrDefault(GateScanFacts.Whereabouts.HERE, List.of()))
+                .stream()
+                .distinct()
+                .toList();
     }
 
     /** Whether the text has the form of a unit's label; the unit need not exist. */

@@ -22,6 +22,7 @@ import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.sync.readmodel.WhereaboutsQueries;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -81,6 +82,7 @@ public class WaitingPartQueries {
             GatePartStatus state,
             List<GateRefusalReason> reasons,
             List<SpecificationDeviation> findings,
+            Optional<BilingualText> ruleText,
             String scan,
             boolean asked,
             long since) {
@@ -255,10 +257,9 @@ public class WaitingPartQueries {
         List<String> named =
                 List.of(Objects.requireNonNullElse(row.getString("reasons"), "").split(" "));
         GatePartStatus state = GatePartStatus.valueOf(row.getString("state"));
-        String scan = Optional.ofNullable(session.find(GateScan.class, row.getString("scan")))
-                .filter(found -> loose
-                        && state == GatePartStatus.ASIDE
-                        && found.item().isPresent()
+        Optional<GateScan> newest = Optional.ofNullable(session.find(GateScan.class, row.getString("scan")));
+        String scan = newest.filter(found -> state == GatePartStatus.ASIDE
+                        && (loose ? found.item() : found.unit()).isPresent()
                         && found.judged().isOverridable())
                 .map(GateScan::id)
                 .orElse("");
@@ -276,8 +277,9 @@ public class WaitingPartQueries {
                         .filter(reason -> reason != GateRefusalReason.IN_UNIT && named.contains(reason.name()))
                         .toList(),
                 SpecificationDeviation.read(row.getString("findings")),
+                newest.flatMap(GateScan::ruleText),
                 scan,
-                asked.contains(goods),
+                asked.contains(loose ? goods : label),
                 row.getLong("since"));
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.registration;
 
+import com.google.zxing.Result;
 import com.jitrace.app.goods.recording.PartCommissioner;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
@@ -13,20 +14,30 @@ import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
 /** Sends the parts of a supplier's sheet to the chain once that has their batch, which may first wait for the brand's own key. */
 @ApplicationScoped
 class SupplierSheetListener implements DomainEventListener {
+    /** A box takes three entries, and a batch may end with shipments of single parts. */
+    private static final int RECORDS_MAX = 300;
+
     private final Databases databases;
     private final SupplierSheetRepository sheets;
     private final Outbox outbox;
     private final PartMakerQueries partMakerQueries;
+    private final SupplierSheetBoxes supplierSheetBoxes;
 
     @Inject
     SupplierSheetListener(
-            Databases databases, SupplierSheetRepository sheets, Outbox outbox, PartMakerQueries partMakerQueries) {
+            Databases databases,
+            SupplierSheetRepository sheets,
+            Outbox outbox,
+            PartMakerQueries partMakerQueries,
+            SupplierSheetBoxes supplierSheetBoxes) {
+        this.supplierSheetBoxes = supplierSheetBoxes;
         this.databases = databases;
         this.sheets = sheets;
         this.outbox = outbox;
@@ -49,9 +60,9 @@ class SupplierSheetListener implements DomainEventListener {
         return databases.inTransaction(brand, () -> {
             if (sheets.beginRegistration(issue.subject())) {
                 List<StoredPartRecord> records = partMakerQueries.records(issue.subject());
-                for (int from = 0; from < records.size(); from += PartCommissioner.ENTRIES_MAX) {
-                    List<StoredPartRecord> some =
-                            records.subList(from, Math.min(records.size(), from + PartCommissioner.ENTRIES_MAX));
+                supplierSheetBoxes.number(records);
+                for (int from = 0; from < records.size(); from += RECORDS_MAX) {
+                    List<StoredPartRecord> some = records.subList(from, Math.min(records.size(), from + RECORDS_MAX));
                     long submission = outbox.addAgain(brand, issue.author(), entries(issue.author(), some));
                     some.forEach(one -> one.sentWith(submission));
                     sheets.registeredWith(issue.subject(), submission);
@@ -62,12 +73,16 @@ class SupplierSheetListener implements DomainEventListener {
     }
 
     private static List<Statement> entries(String brandParty, List<StoredPartRecord> records) {
-        return PartCommissioner.entries(
+        List<Statement> entries = new ArrayList<>(PartCommissioner.entries(
                 brandParty,
                 records.stream()
-                        .map(one ->
-                                new PartCommissioner.Piece(one.ref(), one.first(), one.last(), one.commitment(), true))
+                        .map(one -> new PartCommissioner.Piece(
+                                one.ref(), one.first(), one.last(), one.commitment(), !SupplierSheetBoxes.getsBox(one)))
                         .toList(),
-                EventDetails.none());
+                EventDetails.none()));
+        records.stream()
+                .filter(SupplierSheetBoxes::getsBox)
+                .forEach(box -> entries.addAll(SupplierSheetBoxes.delivery(box, brandParty)));
+        return entries;
     }
 }

@@ -30,10 +30,11 @@ public class SupplierSheetService {
         REFUSED
     }
 
-    public record ListedSheet(SupplierSheet sheet, String supplier, String part, SheetState state) {
-        /** The first index of each file of labels. */
+    /** @param labels one for each box, and one for each part that is in none */
+    public record ListedSheet(SupplierSheet sheet, String supplier, String part, SheetState state, int labels) {
+        /** The number of each file's first label, from 0. */
         public List<Integer> labelFiles() {
-            return IntStream.iterate(0, first -> first < sheet.pieces(), first -> first + PartLabel.LABELS_PER_FILE_MAX)
+            return IntStream.iterate(0, first -> first < labels, first -> first + PartLabel.LABELS_PER_FILE_MAX)
                     .filter(first -> !sheet.marks() && state == SheetState.FINAL)
                     .boxed()
                     .toList();
@@ -70,12 +71,17 @@ public class SupplierSheetService {
                 () -> sheets.newest(offset, ROWS_MAX).stream().map(this::listed).toList());
     }
 
-    /** One file of labels as PDF; empty unless the sheet has one that begins at this index. */
+    /** One file of labels as PDF; empty unless the sheet has one that begins with this label. */
     public Optional<byte[]> labels(String ref, int first) {
         return unitOfWork
                 .inTransaction(() -> sheets.find(ref).map(this::listed))
                 .filter(listed -> listed.labelFiles().contains(first))
-                .map(listed -> printer.printOwn(ref, first, listed.part(), listed.supplier()));
+                .map(listed -> printer.printOwn(
+                        ref,
+                        first,
+                        listed.part(),
+                        listed.supplier(),
+                        unitOfWork.inTransaction(() -> sheets.boxes(ref))));
     }
 
     private ListedSheet listed(SupplierSheet sheet) {
@@ -88,6 +94,10 @@ public class SupplierSheetService {
                 sheet,
                 partnershipRepository.nameOf(sheet.partyId()).orElse(""),
                 productRepository.find(sheet.productId()).map(Product::name).orElse(""),
-                state);
+                state,
+                sheet.pieces()
+                        - sheets.boxes(sheet.ref()).stream()
+                                .mapToInt(box -> box.count() - 1)
+                                .sum());
     }
 }

@@ -14,6 +14,7 @@ import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.chain.entry.AuthorisableAct;
+import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.ShipStatement;
@@ -38,6 +39,7 @@ class SupplierSheetWriter {
     private final SupplierSheetRepository sheets;
     private final EventPublisher eventPublisher;
     private final SupplierLotDayRecorder supplierLotDayRecorder;
+    private final SupplierSheetBoxes supplierSheetBoxes;
 
     @Inject
     SupplierSheetWriter(
@@ -49,7 +51,9 @@ class SupplierSheetWriter {
             SupplierSheetCodeIssuer supplierSheetCodeIssuer,
             SupplierSheetRepository sheets,
             EventPublisher eventPublisher,
-            SupplierLotDayRecorder supplierLotDayRecorder) {
+            SupplierLotDayRecorder supplierLotDayRecorder,
+            SupplierSheetBoxes supplierSheetBoxes) {
+        this.supplierSheetBoxes = supplierSheetBoxes;
         this.supplierLotDayRecorder = supplierLotDayRecorder;
         this.organisationDirectory = organisationDirectory;
         this.supplierSheetRecordReader = supplierSheetRecordReader;
@@ -153,16 +157,20 @@ class SupplierSheetWriter {
 
     /** Puts parts that were sent back on their way to the gate again; their supplier has recorded no receipt. Returns the submissions. */
     private List<Long> deliverAgain(SignedInUser who, String brandParty, List<StoredPartRecord> sentBack) {
-        return ItemListJoiner.portions(ItemListJoiner.joined(
-                        sentBack.stream().flatMap(one -> supplierSheetRecordReader.sentBack(one).stream())))
-                .stream()
-                .map(some -> outbox.add(
+        List<StoredPartRecord> boxes =
+                sentBack.stream().filter(supplierSheetBoxes::isSentBack).toList();
+        List<List<BatchItems>> loose = ItemListJoiner.portions(ItemListJoiner.joined(sentBack.stream()
+                .filter(one -> !boxes.contains(one))
+                .flatMap(one -> supplierSheetRecordReader.sentBack(one).stream())));
+        return Stream.concat(
+                        boxes.stream().map(box -> EventGoods.unit(SupplierSheetBoxes.unitOf(box))),
+                        loose.stream().map(EventGoods.Loose::new))
+                .map(goods -> outbox.add(
                         who.organisation(),
                         brandParty,
                         AuthorisableAct.SHIP.written(),
                         who,
-                        List.of(new ShipStatement(
-                                new EventGoods.Loose(some), brandParty, Optional.of(brandParty), EventDetails.none()))))
+                        List.of(new ShipStatement(goods, brandParty, Optional.of(brandParty), EventDetails.none()))))
                 .toList();
     }
 }

@@ -46,7 +46,7 @@ class AssemblyServiceTest {
         assertThat(check(0)).containsExactly("assembly.check-not-built");
         assertThat(build(0, 2)).isEmpty();
         assertThat(build(1, 2)).as("before the chain has the first").isEmpty();
-        assertThat(build(2, 2)).as("one is left and one is held").contains("assembly.lot-short");
+        assertThat(build(2, 2)).as("one is left and one is held").contains("assembly.lot-blocked");
         works.settle();
         assertThat(ship(0)).containsExactly("capture.unchecked");
         assertThat(check(0)).isEmpty();

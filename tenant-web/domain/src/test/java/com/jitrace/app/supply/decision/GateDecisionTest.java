@@ -125,10 +125,6 @@ class GateDecisionTest {
         assertThat(LongStream.range(0, 4).map(judged -> third.dueWithin(judged, 1)))
                 .containsExactly(1L, 0L, 0L, 1L);
         assertThat(third.dueWithin(1, 9)).isEqualTo(3);
-        SamplingPlan firstTwo = new SamplingPlan(SamplingPlan.Plan.FIRST, 2);
-        assertThat(LongStream.range(0, 3).map(judged -> firstTwo.dueWithin(judged, 1)))
-                .containsExactly(1L, 1L, 0L);
-        assertThat(firstTwo.dueWithin(0, 9)).isEqualTo(2);
         assertThat(SamplingPlan.NOTHING.dueWithin(0, 1)).isZero();
         assertThatThrownBy(() -> new SamplingPlan(SamplingPlan.Plan.EVERY, 0)).hasMessageContaining("EVERY 0");
     }

@@ -108,9 +108,6 @@ class GateUnitDecisionTest {
         assertThat(third.dueWithin(1, 2)).isZero();
         assertThat(third.dueWithin(1, 3)).isOne();
         assertThat(third.dueWithin(3, 1)).isOne();
-        SamplingPlan first = new SamplingPlan(SamplingPlan.Plan.FIRST, 2);
-        assertThat(first.dueWithin(1, 5)).isOne();
-        assertThat(first.dueWithin(2, 5)).isZero();
         assertThat(SamplingPlan.NOTHING.dueWithin(0, 5)).isZero();
     }
 }

@@ -51,7 +51,7 @@ class GateScanTextTest {
 
     @Test
     void whatIsKeptOfAScanCanBePrinted() {
-        assertThat(GateScanService.legible("]d2\u001d01\u0007x\ud800")).isEqualTo("]d2 01 x");
-        assertThat(GateScanService.legible("😀".repeat(300))).hasSize(GateScan.SEEN_CHARACTERS_MAX);
+        assertThat(GateScanJudge.legible("]d2\u001d01\u0007x\ud800")).isEqualTo("]d2 01 x");
+        assertThat(GateScanJudge.legible("😀".repeat(300))).hasSize(GateScan.SEEN_CHARACTERS_MAX);
     }
 }

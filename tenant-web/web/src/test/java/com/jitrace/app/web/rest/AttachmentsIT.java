@@ -210,7 +210,8 @@ class AttachmentsIT {
                         Role.SUPPLIER,
                         () -> APPLICATION.the(GateFeedbackService.class).newest()))
                 .filteredOn(answer -> answer.ref().equals(castings.ref()))
-                .map(answer -> answer.parts() + " " + answer.decision() + " " + answer.ruleText())
+                .map(answer -> answer.parts() + " " + answer.decision() + " "
+                        + answer.ruleText().english())
                 .containsExactlyInAnyOrder("2 QUARANTINE No certificate.", "1 QUARANTINE ");
         Sql againstRating =
                 Sql.of("SELECT refused_for FROM receiving_part WHERE ref = ? AND item_index = 0", castings.ref());

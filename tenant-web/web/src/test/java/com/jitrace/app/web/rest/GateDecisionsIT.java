@@ -90,15 +90,12 @@ class GateDecisionsIT {
         assertThat(asked.getString("decision")).isEqualTo("MEASURE");
         assertThat(Reply.rows(asked, "measure").getFirst().getString("target")).isEqualTo("10.0 -0.05 +0.1");
         assertDecision(measured(measuring, 0, "10.04", "1.4301"), "ACCEPT");
-        assertDecision(measured(measuring, 1, "10.2", "1.4301"), "QUARANTINE", "OUT_OF_TOLERANCE");
-        assertDecision(measured(measuring, 2, "10.0", "plastic"), "REJECT", "SPECIFICATION_DIFFERS");
-        assertDecision(scan(1), "QUARANTINE", "OUT_OF_TOLERANCE");
-        assertThat(measuring.scan(parts.code(3)).getString("decision"))
-                .as("bad parts are no sample")
-                .isEqualTo("MEASURE");
         assertDecision(measured(measuring, 3, "10.0", "1.4301"), "ACCEPT");
         assertDecision(measured(measuring, 4, "10.0", "1.4301"), "ACCEPT");
         assertDecision(measuring.scan(parts.code(5)), "ACCEPT");
+        assertDecision(measured(gate, 1, "10.2", "1.4301"), "QUARANTINE", "OUT_OF_TOLERANCE");
+        assertDecision(measured(gate, 2, "10.0", "plastic"), "REJECT", "SPECIFICATION_DIFFERS");
+        assertDecision(measuring.scan(parts.code(1)), "QUARANTINE", "OUT_OF_TOLERANCE");
         assertDecision(scan(6), "ACCEPT");
     }
 
@@ -117,6 +114,35 @@ class GateDecisionsIT {
         assertDecision(measured(gate, 0, "10,04", "1.4301"), "ACCEPT");
         assertDecision(measured(gate, 1, "1.02 cm", "1.4301"), "QUARANTINE", "OUT_OF_TOLERANCE");
         assertThat(BRAND.clerk.list(gate.scans()).toString()).contains("10.04", "10.2");
+    }
+
+    @Test
+    void aGateIsChangedClosedAndReopenedWithItsHistory() {
+        String at = "gates/" + gate.id();
+        assertDecision(scan(0), "ACCEPT");
+        BRAND.admin.post(at + "/reopenings", Body.EMPTY).expect(404);
+        BRAND.admin.post(at + "/closings", Body.EMPTY).expect(204);
+        BRAND.clerk.post(gate.scans(), Body.of("code", parts.code(1))).expect(404);
+        Body renamed = Body.of("name", "Dock 2").in("DE-BW").and("products", List.of(BRAND.product("Washer")));
+        BRAND.admin.post(at, renamed).expect(204);
+        assertThat(BRAND.admin.list("gates"))
+                .extracting(one -> one.getString("id"))
+                .doesNotContain(gate.id());
+        assertThat(BRAND.admin.list("gates?closed=true"))
+                .filteredOn(one -> one.getString("id").equals(gate.id()))
+                .extracting(
+                        one -> one.getString("name") + " " + one.getBoolean("closed") + " " + one.getInt("decisions"))
+                .containsExactly("Dock 2 true 1");
+
+        BRAND.admin.post(at + "/reopenings", Body.EMPTY).expect(204);
+        assertDecision(scan(1), "REJECT", "WRONG_PART");
+        BRAND.admin
+                .post(at, Body.of("name", "Dock 2").in("DE-BW").and("products", List.of(parts.product())))
+                .expect(204);
+        assertDecision(scan(1), "ACCEPT");
+        assertThat(BRAND.clerk.list(gate.scans()))
+                .extracting(one -> one.getInt("place"))
+                .containsExactly(3, 2, 1);
     }
 
     @Test

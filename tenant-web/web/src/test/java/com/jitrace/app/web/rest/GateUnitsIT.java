@@ -35,7 +35,7 @@ class GateUnitsIT {
                 .containsExactly(Body.of("items", parts.ref() + "/1-2")
                         .and("reasons", List.of("ON_HOLD"))
                         .json());
-        gate.askToOverride(refused).expect(422);
+
         assertDecision(gate.scan("340123450000007030"), "REJECT", "UNKNOWN");
     }
 

@@ -13,9 +13,7 @@ import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +63,7 @@ public class AssemblePage {
     public record Fault(String subject, String sentence) {}
 
     public @Nullable String compare() {
-        scanned().ifPresent(scanned -> built = assemblyService.compare(scanned, !moreFollows));
+        built = assemblyService.compare(scanned(), !moreFollows);
         return null;
     }
 
@@ -100,27 +98,23 @@ public class AssemblePage {
         if (!placeField.accept(place)) {
             return null;
         }
-        Optional<AssemblyService.Scanned> scanned = scanned();
-        return scanned.isEmpty()
-                ? null
-                : movementResultMessages.tell("assemble", act, named(recording.apply(scanned.get())));
+        return movementResultMessages.tell("assemble", act, named(recording.apply(scanned())));
     }
 
-    /** Reads one lot and quantity from each line; shows the first unreadable line as a fault. */
-    private Optional<AssemblyService.Scanned> scanned() {
-        List<AssemblyRecorder.Amount> amounts = new ArrayList<>();
-        for (String line :
-                counted.isBlank() ? List.<String>of() : counted.lines().toList()) {
-            Matcher words =
-                    LOT_AND_AMOUNT.matcher(SpellingNormaliser.plain(line).strip());
-            if (!words.matches()) {
-                consolePageContext.refuse(consolePageContext.say("assembly.counted-line", line.trim()));
-                return Optional.empty();
-            }
-            amounts.add(AssemblyRecorder.Amount.of(words.group(1), words.group(2)));
-        }
+    /** Each line of the counted parts has a lot or box, and may end with a quantity. */
+    private AssemblyService.Scanned scanned() {
+        List<AssemblyRecorder.Amount> amounts = counted.lines()
+                .map(line -> SpellingNormaliser.plain(line).strip())
+                .filter(line -> !line.isEmpty())
+                .map(line -> {
+                    Matcher words = LOT_AND_AMOUNT.matcher(line);
+                    return words.matches()
+                            ? AssemblyRecorder.Amount.of(words.group(1), words.group(2))
+                            : AssemblyRecorder.Amount.asNeeded(line);
+                })
+                .toList();
         List<String> codes = parts.isBlank() ? List.of() : List.of(parts.trim().split("[\\s,]+"));
-        return Optional.of(new AssemblyService.Scanned(item.trim(), codes, amounts));
+        return new AssemblyService.Scanned(item.trim(), codes, amounts);
     }
 
     public boolean isCompared() {

@@ -51,6 +51,8 @@ public class GateScanPage {
             "live.unreadable",
             "live.sample-good",
             "live.to-measure",
+            "live.next-piece",
+            "live.keep-out",
             "errand.MEASURE",
             "errand.FETCH",
             "errand.SAMPLE",
@@ -181,7 +183,8 @@ public class GateScanPage {
                                 decided.ruleTexts().stream()
                                         .map(text -> text.in(
                                                 consolePageContext.text().language())),
-                                decided.findings().stream().map(one -> one.in(consolePageContext.text())))
+                                decided.findings().stream().map(one -> one.in(consolePageContext.text())),
+                                decided.sample().stream().map(lot -> lot.in(consolePageContext.text())))
                         .flatMap(some -> some)
                         .toList(),
                 title(decided.product(), scan.seen()));
@@ -191,7 +194,10 @@ public class GateScanPage {
     private List<String> sentences(GateScan scan) {
         List<String> all = ofReasons(scan);
         return scan.reasons().contains(GateRefusalReason.AGAINST_RULE)
-                ? Stream.concat(all.stream(), Stream.of(scan.words())).toList()
+                ? Stream.concat(
+                                all.stream(),
+                                Stream.of(scan.words(consolePageContext.text().language())))
+                        .toList()
                 : all;
     }
 
@@ -243,7 +249,8 @@ public class GateScanPage {
                 .toList();
     }
 
-    private Row row(DecidedScanQueries.View view) {
+    /** Also for the history of a gate. */
+    Row row(DecidedScanQueries.View view) {
         String when = consolePageContext.minute(view.scan().decidedAt());
         String seen = view.scan().seen();
         String title = title(view.product(), view.scan().item().isPresent() ? consolePageContext.items(seen) : seen);

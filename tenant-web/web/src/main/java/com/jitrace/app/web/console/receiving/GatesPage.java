@@ -8,15 +8,19 @@ import com.jitrace.app.supply.gate.GateSettingsInput;
 import com.jitrace.app.supply.gate.SamplingPlan;
 import com.jitrace.app.supply.receiving.ReceivingGateService;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
+import com.jitrace.app.web.console.layout.PageAddress;
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Opens and closes a brand's receiving gates. */
+/** Opens, changes and closes a brand's receiving gates. */
 @Named
 @RequestScoped
 public class GatesPage {
@@ -30,23 +34,53 @@ public class GatesPage {
     private String sampling = SamplingPlan.Plan.NONE.name();
     private int n = 1;
     private String[] products = {};
+    private final PageAddress pageAddress;
 
     @Inject
     GatesPage(
             ReceivingGateService receivingGateService,
             ProductListQueries productListQueries,
-            ConsolePageContext consolePageContext) {
+            ConsolePageContext consolePageContext,
+            PageAddress pageAddress) {
+        this.pageAddress = pageAddress;
         this.receivingGateService = receivingGateService;
         this.productListQueries = productListQueries;
         this.consolePageContext = consolePageContext;
     }
 
-    public record Row(String id, String name, String place, String parts, String sampling, long decisions) {}
+    public record Row(
+            String id, String name, String place, String parts, String sampling, long decisions, boolean closed) {}
 
     public record Choice(String id, String name) {}
 
+    /** The gate that the open dialog is about. */
+    private Optional<ReceivingGateService.View> chosen() {
+        String id = pageAddress.text("row");
+        return id.isEmpty()
+                ? Optional.empty()
+                : receivingGateService.withClosed().stream()
+                        .filter(view -> view.gate().id().equals(id))
+                        .findFirst();
+    }
+
+    public String chosenName() {
+        return chosen().map(view -> view.gate().name()).orElse("");
+    }
+
+    @PostConstruct
+    void begin() {
+        chosen().ifPresent(view -> {
+            name = view.gate().name();
+            region = view.gate().region();
+            site = view.gate().site();
+            sampling = view.gate().sampling().plan().name();
+            n = Math.max(1, view.gate().sampling().n());
+            products = view.products().toArray(String[]::new);
+        });
+    }
+
     public List<Row> rows() {
-        return receivingGateService.all().stream()
+        return receivingGateService.withClosed().stream()
                 .map(view -> new Row(
                         view.gate().id(),
                         view.gate().name(),
@@ -57,7 +91,8 @@ public class GatesPage {
                         consolePageContext.say(
                                 "receiving.sampling." + view.gate().sampling().plan(),
                                 view.gate().sampling().n()),
-                        view.gate().decisions()))
+                        view.gate().decisions(),
+                        view.gate().isClosed()))
                 .toList();
     }
 
@@ -68,6 +103,14 @@ public class GatesPage {
     }
 
     public @Nullable String open() {
+        return save(receivingGateService::open, "receiving.gate-opened");
+    }
+
+    public @Nullable String change() {
+        return save(wish -> receivingGateService.change(pageAddress.text("row"), wish), "receiving.gate-changed");
+    }
+
+    private @Nullable String save(Function<GateSettingsInput, ReceivingGateService.Opening> saving, String done) {
         SamplingPlan.Plan plan = SamplingPlan.Plan.valueOf(sampling);
         if (plan != SamplingPlan.Plan.NONE && (n < 1 || n > SamplingPlan.N_MAX)) {
             return consolePageContext.refuse(consolePageContext.say("receiving.gate-sampling", SamplingPlan.N_MAX));
@@ -86,14 +129,14 @@ public class GatesPage {
                                                     consolePageContext.text().language()))
                                     .collect(Collectors.joining("; "))));
         }
-        ReceivingGateService.Opening opening = receivingGateService.open(new GateSettingsInput(
+        ReceivingGateService.Opening opening = saving.apply(new GateSettingsInput(
                 name,
                 regions.isEmpty() ? region.trim() : regions.getFirst(),
                 site,
                 Set.of(products),
                 plan == SamplingPlan.Plan.NONE ? SamplingPlan.NOTHING : new SamplingPlan(plan, n)));
         return opening instanceof ReceivingGateService.Opened
-                ? consolePageContext.go("gates", "receiving.gate-opened", name)
+                ? consolePageContext.go("gates", done, name)
                 : consolePageContext.refuse(consolePageContext.say(((ReceivingGateService.NotOpened) opening).code()));
     }
 
@@ -112,6 +155,12 @@ public class GatesPage {
         return receivingGateService.close(gate)
                 ? consolePageContext.go("gates", "receiving.gate-closed")
                 : consolePageContext.refuse(consolePageContext.say("receiving.no-gate"));
+    }
+
+    public @Nullable String reopen(String gate) {
+        return receivingGateService.reopen(gate)
+                ? consolePageContext.go("gates", "receiving.gate-reopened")
+                : consolePageContext.refuse(consolePageContext.say("receiving.gate-not-closed"));
     }
 
     public List<String> plans() {

@@ -59,7 +59,13 @@ public class PartHoldsBean {
     }
 
     public String name(PartHold hold) {
-        PartHold.Target target = hold.target();
+        return partHoldService
+                .findStoppedLot(hold)
+                .map(lot -> consolePageContext.say("receiving.lot.numbered", lot))
+                .orElseGet(() -> name(hold.target()));
+    }
+
+    private String name(PartHold.Target target) {
         return target.scope().equals(PartHold.LOT)
                 ? consolePageContext.say("trace.lot")
                         + partHoldService

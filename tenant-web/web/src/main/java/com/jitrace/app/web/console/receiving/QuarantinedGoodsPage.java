@@ -11,6 +11,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What lies at the gates, with the decisions that end it. */
@@ -48,8 +49,10 @@ public class QuarantinedGoodsPage {
     }
 
     public String reasons(WaitingPartQueries.WaitingPart part) {
-        return part.reasons().stream()
-                .map(reason -> consolePageContext.say("receiving.reason." + reason))
+        return Stream.concat(
+                        part.reasons().stream().map(reason -> consolePageContext.say("receiving.reason." + reason)),
+                        part.ruleText().stream()
+                                .map(text -> text.in(consolePageContext.text().language())))
                 .collect(Collectors.joining(consolePageContext.text().betweenSentences()));
     }
 

@@ -110,7 +110,7 @@ public class GateDecisionsView {
                         consolePageContext.say("receiving.kept-out", consolePageContext.items(some.shown()))));
         details.addAll(scan.measuredValues());
         if (!scan.words().isEmpty()) {
-            details.add(scan.words());
+            details.add(scan.words(consolePageContext.text().language()));
         }
         return new Line(scan.decidedAt(), what(scan), scan.decidedByName(), String.join(" · ", details));
     }

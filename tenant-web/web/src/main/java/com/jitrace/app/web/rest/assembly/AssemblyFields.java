@@ -21,19 +21,23 @@ public interface AssemblyFields {
     Optional<List<CountedPieces>> counted();
 
     record CountedPieces(
-            @Schema(description = "Its id or, for an own lot, its label")
+            @Schema(description = "Its id, the label of an own lot, or the number of a supplier's lot or box")
             String lot,
 
+            @Schema(
+                    description =
+                            "If it and amount are left out, a supplier's lot gives what the bill of material still needs")
             Optional<@Max(value = BillOfMaterialView.QUANTITY_MAX, message = "at most {value}") Long> quantity,
 
             @Schema(description = "In place of quantity, like 35.5 or 0.25 kg")
             Optional<String> amount) {
         private AssemblyRecorder.Amount read() {
-            if ((amount.isEmpty() && RequestValidation.whole(quantity, "quantity") == 0) || lot.isBlank()) {
+            if ((amount.isEmpty() && quantity.filter(pieces -> pieces < 1).isPresent()) || lot.isBlank()) {
                 throw RequestValidation.refuse("COUNTED", "Counted pieces have a lot and a quantity from 1.");
             }
             return amount.map(typed -> AssemblyRecorder.Amount.of(lot, typed))
-                    .orElseGet(() -> new AssemblyRecorder.Amount(lot, quantity.orElseThrow()));
+                    .or(() -> quantity.map(pieces -> new AssemblyRecorder.Amount(lot, pieces)))
+                    .orElseGet(() -> AssemblyRecorder.Amount.asNeeded(lot));
         }
     }
 

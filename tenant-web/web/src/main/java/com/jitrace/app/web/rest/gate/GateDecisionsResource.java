@@ -7,10 +7,12 @@ import com.jitrace.app.supply.receiving.DecidedScanQueries;
 import com.jitrace.app.supply.receiving.GateOverrideService;
 import com.jitrace.app.supply.receiving.QuarantineService;
 import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -52,10 +54,10 @@ public class GateDecisionsResource {
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     @Operation(operationId = "getGateDecision", summary = "Get one decision of a gate")
-    public RecordedGateDecisionResponse find(@PathParam("scan") String scan) {
+    public RecordedGateDecisionResponse find(@PathParam("scan") String scan, @BeanParam ResponseLanguage language) {
         return decidedScanQueries
                 .find(scan)
-                .map(RecordedGateDecisionResponse::of)
+                .map(view -> RecordedGateDecisionResponse.of(view, language.chosen()))
                 .orElseThrow(RequestValidation::notFound);
     }
 
@@ -75,7 +77,7 @@ public class GateDecisionsResource {
     @RequiredApiScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "requestOverride",
-            summary = "Ask to let a refused part in",
+            summary = "Ask to let a refused part or unit in",
             description = "An administrator who did not scan it decides.")
     @APIResponseSchema(value = OverrideAnswer.class, responseCode = "202")
     public Response override(@PathParam("scan") String scan, DecisionChangeRequest request) {

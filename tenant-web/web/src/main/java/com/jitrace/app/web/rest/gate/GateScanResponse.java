@@ -7,9 +7,12 @@ import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.part.PartRecordOrigin;
 import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.supply.receiving.GateScanService;
+import com.jitrace.app.supply.receiving.LotSample;
 import com.jitrace.app.supply.source.ExpectedPartAppearanceService;
 import com.jitrace.app.supply.source.PartSource;
+import com.jitrace.app.supply.specification.CharacteristicValuesReading;
 import com.jitrace.app.supply.specification.NominalValue;
+import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationCharacteristic;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -40,7 +43,9 @@ public record GateScanResponse(
         @Schema(description = "For one part: what to compare with it")
         Optional<GatePartRecord> onRecord,
 
-        @Schema(description = "With MEASURE: scan the part again with these values")
+        @Schema(
+                description =
+                        "With MEASURE: scan the part again with these values. With a box of one lot: send its label again with those of one piece.")
         Optional<List<WantedMeasurement>> measure,
 
         Optional<String> id,
@@ -98,7 +103,38 @@ public record GateScanResponse(
         Optional<Integer> parts,
 
         @Schema(description = "With unit: the first of its parts that must not come in")
-        Optional<List<GateUnitProblem>> troubles) {
+        Optional<List<GateUnitProblem>> troubles,
+
+        @Schema(
+                description =
+                        "Present for a box of one lot, a measured part or a part of a stopped lot, if the lot has a sampling plan")
+        Optional<GateLotSample> sample) {
+
+    public record GateLotSample(
+            @Schema(description = "Its number, or empty") String lot,
+            int sampleSize,
+
+            @Schema(description = "The most parts that may fail")
+            int acceptanceNumber,
+
+            int measured,
+            int failed,
+
+            @Schema(description = "The whole lot is on hold until an administrator lifts that")
+            boolean stopped,
+
+            @Schema(description = "All this in words") String text) {
+        static GateLotSample of(LotSample one, Language language) {
+            return new GateLotSample(
+                    one.lot(),
+                    one.sampleSize(),
+                    one.acceptanceNumber(),
+                    one.measured(),
+                    one.failed(),
+                    one.stopped(),
+                    one.in(Texts.in(language)));
+        }
+    }
 
     @Schema(description = "What is not on record is empty")
     public record GatePartRecord(
@@ -143,15 +179,24 @@ public record GateScanResponse(
 
             @Schema(description = "Why the value that was sent cannot be read; the scan has decided nothing")
             Optional<String> unreadable) {
-        static WantedMeasurement of(
-                SpecificationCharacteristic one, GateScanService.MeasurementsAsked asked, Language language) {
+        static List<WantedMeasurement> of(
+                Specification demanded, List<CharacteristicValuesReading.Unreadable> unreadable, Language language) {
+            return demanded.characteristics().stream()
+                    .map(one -> of(one, unreadable, language))
+                    .toList();
+        }
+
+        private static WantedMeasurement of(
+                SpecificationCharacteristic one,
+                List<CharacteristicValuesReading.Unreadable> unreadable,
+                Language language) {
             return new WantedMeasurement(
                     one.name(),
                     one.unit(),
                     one.target().shown(),
                     one.target() instanceof NominalValue.Number,
                     one.required(),
-                    asked.unreadable().stream()
+                    unreadable.stream()
                             .filter(value -> value.name().equals(one.name()))
                             .findFirst()
                             .map(value -> value.why().in(Texts.in(language))));
@@ -179,7 +224,7 @@ public record GateScanResponse(
                         one.lot(),
                         one.values(),
                         one.files().stream().map(GatePartFile::of).toList())),
-                Optional.empty(),
+                decided.nextPiece().map(demanded -> WantedMeasurement.of(demanded, List.of(), language)),
                 Optional.of(scan.id()),
                 Optional.of(scan.gateId()),
                 Optional.of(scan.place()),
@@ -204,7 +249,8 @@ public record GateScanResponse(
                 Optional.of(decided.again()),
                 scan.unit().map(GatePartUnit::id),
                 scan.unit().map(GatePartUnit::parts),
-                scan.unit().map(GateUnitProblem::of));
+                scan.unit().map(GateUnitProblem::of),
+                decided.sample().map(one -> GateLotSample.of(one, language)));
     }
 
     static GateScanResponse of(GateScanService.MeasurementsAsked asked, Language language) {
@@ -214,9 +260,8 @@ public record GateScanResponse(
                 "MEASURE",
                 asked.product(),
                 Optional.empty(),
-                Optional.of(asked.specification().characteristics().stream()
-                        .map(one -> WantedMeasurement.of(one, asked, language))
-                        .toList()),
+                Optional.of(WantedMeasurement.of(asked.specification(), asked.unreadable(), language)),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

@@ -81,12 +81,13 @@ public class GateScansResource {
                     @DefaultValue("9007199254740991")
                     @Parameter(description = "Only decisions with a smaller place")
                     long before,
-            @QueryParam("rows") @DefaultValue("50") @Parameter(description = "How many, at most 200") int rows) {
+            @QueryParam("rows") @DefaultValue("50") @Parameter(description = "How many, at most 200") int rows,
+            @BeanParam ResponseLanguage language) {
         return decidedScanQueries
                 .newest(gate, before, Math.max(1, rows))
                 .orElseThrow(RequestValidation::notFound)
                 .stream()
-                .map(RecordedGateDecisionResponse::of)
+                .map(view -> RecordedGateDecisionResponse.of(view, language.chosen()))
                 .toList();
     }
 }

@@ -51,7 +51,9 @@ public class GatesResource {
             @Schema(description = "How many it has made") long decisions,
 
             @Schema(description = "The ids of its part numbers")
-            List<String> products) {
+            List<String> products,
+
+            boolean closed) {
         static GateAnswer of(ReceivingGateService.View view) {
             ReceivingGate gate = view.gate();
             return new GateAnswer(
@@ -62,7 +64,8 @@ public class GatesResource {
                     gate.sampling().plan(),
                     gate.sampling().n(),
                     gate.decisions(),
-                    view.products());
+                    view.products(),
+                    gate.isClosed());
         }
     }
 
@@ -99,8 +102,12 @@ public class GatesResource {
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     @Operation(operationId = "listGates", summary = "List receiving gates")
-    public List<GateAnswer> all() {
-        return receivingGateService.all().stream().map(GateAnswer::of).toList();
+    public List<GateAnswer> all(
+            @QueryParam("closed") @DefaultValue("false") @Parameter(description = "true adds the closed gates")
+                    String closed) {
+        RequestValidation.requireOneOf("closed", closed, List.of("true", "false"));
+        return (closed.equals("true") ? receivingGateService.withClosed() : receivingGateService.all())
+                .stream().map(GateAnswer::of).toList();
     }
 
     @POST
@@ -119,6 +126,37 @@ public class GatesResource {
                 RestResponses.refused(
                         "GATE", "The gate was not opened", List.of(RestResponses.Fault.of(gate.name(), not.code())));
         };
+    }
+
+    @POST
+    @Path("{gate}")
+    @Allowed(Role.BRAND_ADMIN)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
+    @Operation(operationId = "changeGate", summary = "Change a receiving gate", description = "Its decisions stay.")
+    @APIResponse(responseCode = "204", description = "Changed")
+    public Response change(@PathParam("gate") String gate, GateOpeningRequest request) {
+        return switch (receivingGateService.change(gate, request.gate())) {
+            case ReceivingGateService.Opened changed -> Response.noContent().build();
+            case ReceivingGateService.NotOpened not
+            when not.code().equals(ReceivingGateService.UNKNOWN_GATE) -> throw RequestValidation.notFound();
+            case ReceivingGateService.NotOpened not ->
+                RestResponses.refused(
+                        "GATE",
+                        "The gate was not changed",
+                        List.of(RestResponses.Fault.of(request.name(), not.code())));
+        };
+    }
+
+    @POST
+    @Path("{gate}/reopenings")
+    @Allowed(Role.BRAND_ADMIN)
+    @RequiredApiScope(ApiKeyScope.CAPTURE)
+    @Operation(operationId = "reopenGate", summary = "Open a closed gate again")
+    @APIResponse(responseCode = "204", description = "Open")
+    public void reopen(@PathParam("gate") String gate) {
+        if (!receivingGateService.reopen(gate)) {
+            throw RequestValidation.notFound();
+        }
     }
 
     @POST

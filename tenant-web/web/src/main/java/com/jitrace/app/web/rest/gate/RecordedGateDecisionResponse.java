@@ -5,6 +5,7 @@ import com.jitrace.app.supply.decision.GatePartUnit;
 import com.jitrace.app.supply.decision.GateVerdictKind;
 import com.jitrace.app.supply.receiving.DecidedScanQueries;
 import com.jitrace.app.supply.receiving.GateScan;
+import com.jitrace.app.text.Language;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -72,17 +73,21 @@ public record RecordedGateDecisionResponse(
         Optional<DecidedScanQueries.Standing> standing,
 
         @Schema(description = "The chain's reason for a refusal, or empty")
-        Optional<String> chainReason) {
+        Optional<String> chainReason,
+
+        @Schema(description = "Why a rule stopped it, in the language of the request")
+        Optional<List<String>> ruleTexts) {
 
     static RecordedGateDecisionResponse of(GateScan scan) {
-        return of(scan, Optional.empty());
+        return of(scan, Optional.empty(), Language.ENGLISH);
     }
 
-    static RecordedGateDecisionResponse of(DecidedScanQueries.View view) {
-        return of(view.scan(), Optional.of(view));
+    static RecordedGateDecisionResponse of(DecidedScanQueries.View view, Language language) {
+        return of(view.scan(), Optional.of(view), language);
     }
 
-    private static RecordedGateDecisionResponse of(GateScan scan, Optional<DecidedScanQueries.View> view) {
+    private static RecordedGateDecisionResponse of(
+            GateScan scan, Optional<DecidedScanQueries.View> view, Language language) {
         return new RecordedGateDecisionResponse(
                 scan.clientId(),
                 scan.item().map(RecordedGateDecisionResponse::name).orElse(""),
@@ -107,7 +112,8 @@ public record RecordedGateDecisionResponse(
                 view.map(DecidedScanQueries.View::product),
                 view.map(found -> found.scan().measured()),
                 view.map(DecidedScanQueries.View::standing),
-                view.map(DecidedScanQueries.View::chainReason));
+                view.map(DecidedScanQueries.View::chainReason),
+                scan.ruleText().map(text -> List.of(text.in(language))));
     }
 
     static String name(GatePartItem item) {

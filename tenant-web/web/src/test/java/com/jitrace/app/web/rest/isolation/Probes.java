@@ -334,6 +334,11 @@ final class Probes {
             post("/api/v1/reports/{id}/answers", "{\"status\":\"OPEN\"}", Kind.REPORT),
             post("/api/v1/gates", "{\"name\":\"x\",\"region\":\"DE-BY\",\"products\":[\"ID\"]}", Kind.PRODUCT),
             post("/api/v1/gates/{gate}/closings", "{}", Kind.GATE),
+            post("/api/v1/gates/{gate}/reopenings", "{}", Kind.GATE),
+            post("/api/v1/gates/{gate}", "{\"name\":\"x\",\"region\":\"DE-BY\",\"products\":[\"x\"]}", Kind.GATE),
+            post("/api/v1/sampling-plans/{product}", "{\"sampleSize\":5}", Kind.PRODUCT),
+            new Probe(
+                    "DELETE", "/api/v1/sampling-plans/{product}", "/api/v1/sampling-plans/ID", JSON, "", Kind.PRODUCT),
             post("/api/v1/gates/{gate}/scans", "{\"code\":\"\"}", Kind.GATE),
             get("/api/v1/gates/{gate}/scans", Kind.GATE),
             get("/api/v1/gates/{gate}/snapshot", Kind.GATE),

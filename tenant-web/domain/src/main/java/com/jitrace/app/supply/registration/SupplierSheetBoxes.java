@@ -1,0 +1,78 @@
+package com.jitrace.app.supply.registration;
+
+import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.supply.part.StoredPartRecord;
+import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.EventDetails;
+import com.jitrace.chain.entry.EventGoods;
+import com.jitrace.chain.entry.IndexRanges;
+import com.jitrace.chain.entry.PackGoodsStatement;
+import com.jitrace.chain.entry.PackingStatement;
+import com.jitrace.chain.entry.ShipStatement;
+import com.jitrace.chain.entry.Statement;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The boxes of a supplier's sheet. The pieces of a row with a quantity are packed into one unit, so that one label stands for all of them at the
+ * gate and at the bench. It works in the caller's transaction.
+ */
+@Dependent
+class SupplierSheetBoxes {
+    static final int UNIT_ID_DIGITS = 32;
+
+    private final UnitLabelRepository unitLabelRepository;
+    private final UnitRepository unitRepository;
+
+    @Inject
+    SupplierSheetBoxes(UnitLabelRepository unitLabelRepository, UnitRepository unitRepository) {
+        this.unitRepository = unitRepository;
+        this.unitLabelRepository = unitLabelRepository;
+    }
+
+    /** The id on the chain of a record's box. Nobody can take it first, because the commitment is salted. */
+    static String unitOf(StoredPartRecord record) {
+        return record.commitment().substring(0, UNIT_ID_DIGITS);
+    }
+
+    static boolean getsBox(StoredPartRecord record) {
+        return record.last() > record.first();
+    }
+
+    /** Numbers the boxes of a sheet in the order of its rows, like 7F3KQ-001. */
+    void number(List<StoredPartRecord> records) {
+        List<StoredPartRecord> boxes = records.stream()
+                .filter(SupplierSheetBoxes::getsBox)
+                .sorted(Comparator.comparingInt(StoredPartRecord::first))
+                .toList();
+        unitLabelRepository.keepAll(IntStream.range(0, boxes.size())
+                .boxed()
+                .collect(Collectors.toMap(
+                        at -> unitOf(boxes.get(at)),
+                        at -> String.format(
+                                Locale.ROOT, "%s-%03d", boxes.get(at).ref(), at + 1))));
+    }
+
+    /** Whether the record's box is on its way back to its maker. */
+    boolean isSentBack(StoredPartRecord record) {
+        return unitRepository
+                .find(unitOf(record))
+                .filter(box -> box.custody().addressee().equals(record.authorParty()))
+                .isPresent();
+    }
+
+    /** Packs the record's pieces and puts their box on its way to the gate. Nobody may sign for a supplier, so its customer ships to itself. */
+    static List<Statement> delivery(StoredPartRecord record, String brandParty) {
+        EventGoods.Loose pieces = new EventGoods.Loose(
+                List.of(new BatchItems(record.ref(), IndexRanges.of(record.first(), record.last()))));
+        return List.of(
+                new PackGoodsStatement(unitOf(record), PackingStatement.Contents.of(pieces), EventDetails.none()),
+                new ShipStatement(EventGoods.unit(unitOf(record)), brandParty, EventDetails.none()));
+    }
+}
