@@ -19,7 +19,7 @@ final class GateDesk {
         page.evaluate("() => { AbortController.prototype.abort = () => {}; }");
         assertThat(page.getByTestId("net"))
                 .hasText(
-                        Pattern.compile("Connected\\.\\s*"),
+                        Pattern.compile("(Connected\\.|已连接。)\\s*"),
                         new LocatorAssertions.HasTextOptions().setTimeout(BACK_MILLIS));
     }
 

@@ -58,6 +58,12 @@ class SupplierAndClerkJourneyIT {
 
     @Tag("deep-app")
     @Test
+    void aDaysCellsComeInByTheLotAndAComplaintEndsWithTheirSupplier() {
+        new BatteryCellsWalk(site, maker).walk();
+    }
+
+    @Tag("deep-app")
+    @Test
     void materialIsBookedInAndWeighed() {
         new MaterialWalk(site, maker).walk();
     }
