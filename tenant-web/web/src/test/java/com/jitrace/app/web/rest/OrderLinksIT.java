@@ -46,7 +46,7 @@ class OrderLinksIT {
         String link = link(BRAND.user);
         assertThat(ApiClient.VISITOR.open(link).expect(200).text()).contains("PO &lt;7&gt;", foundry.name());
         assertThat(ApiClient.VISITOR.open(link, "&template=csv").text())
-                .endsWith("serial,lot,certificate,wall [mm]\r\n");
+                .endsWith("serial,lot,heat,box,quantity,made,expires,certificate,wall [mm]\r\n");
 
         assertThat(send(link, "L-1,H1,twelve,", ",H1,12,").expect(422).text())
                 .contains("Nothing was recorded", "Row 3");
