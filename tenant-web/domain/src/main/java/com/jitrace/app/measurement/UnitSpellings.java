@@ -16,7 +16,7 @@ public final class UnitSpellings {
                     "nm 纳米; um 微米; mm 毫米 Mm; cm 厘米 公分; m 米; km 千米 公里; [in_i] in inch \" 英寸; [ft_i] ft 英尺",
                     "mm2 平方毫米; cm2 平方厘米; m2 平方米 平米; m3 立方米",
                     "uL ul 微升; mL ml ML cc 毫升; cL cl 厘升; L l 升 公升; L/min l/min lpm; mL/min ml/min; m3/h",
-                    "ug 微克; mg MG 毫克; g 克 公克; 500.g 斤 市斤; kg kgs 千克 公斤; t 吨; [lb_av] lb lbs 磅; [oz_av] oz",
+                    "ug 微克; mg MG 毫克; g 克 公克; 500.g 斤 市斤; kg kgs 千克 公斤; t mt MT 吨; [lb_av] lb lbs 磅; [oz_av] oz",
                     "us 微秒; ms MS 毫秒; s sec 秒; min 分钟; h hr hrs 小时; d day days 天",
                     "/min 1/min min-1 rpm r/min U/min tr/min 转/分 转/分钟 转每分; Hz 赫兹; kHz; MHz",
                     "mm/s; m/s; km/h",
