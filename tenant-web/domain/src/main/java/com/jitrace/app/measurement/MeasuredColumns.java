@@ -1,10 +1,8 @@
 package com.jitrace.app.measurement;
 
 import com.jitrace.app.table.ColumnHeaderDictionary;
-import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.MappedTable;
-import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.NumberParser;
 import com.jitrace.app.text.SpellingNormaliser;
 import java.util.ArrayList;
@@ -12,10 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The columns of measured numbers in a table, with the units in their headers and in columns of units. A column such as "Pressure unit" belongs to
@@ -39,16 +35,19 @@ public final class MeasuredColumns {
     private final Map<Integer, Integer> ownUnitColumns = new HashMap<>();
     private final Optional<Integer> sharedUnitColumn;
 
-    /** A column of units that a person has left out does not count. */
+    /** Marks the columns of units as used. One that a person has left out does not count. */
     public static MeasuredColumns of(MappedTable file, List<Column> columns) {
         List<String> header = new ArrayList<>(file.table().header());
         file.choices().leftOut().stream()
                 .filter(place -> place < header.size())
                 .forEach(place -> header.set(place, ""));
-        return new MeasuredColumns(header, columns);
+        MeasuredColumns measured = new MeasuredColumns(header, columns);
+        measured.ownUnitColumns.values().forEach(file::markUsed);
+        measured.sharedUnitColumn.filter(any -> !columns.isEmpty()).ifPresent(file::markUsed);
+        return measured;
     }
 
-    public MeasuredColumns(List<String> header, List<Column> columns) {
+    MeasuredColumns(List<String> header, List<Column> columns) {
         this.columns = List.copyOf(columns);
         columns.forEach(
                 one -> unitsInHeaders.put(one.place(), MeasuredHeader.unit(header.get(one.place()), one.name())));
@@ -82,26 +81,6 @@ public final class MeasuredColumns {
                                     MeasuredHeader.of(header.get(one.place())).name())))
                     .forEach(one -> ownUnitColumns.put(one.place(), place));
         }
-    }
-
-    /** Whether this column of the table is read as units. */
-    public boolean holdsUnits(int place) {
-        return ownUnitColumns.containsValue(place)
-                || (!columns.isEmpty() && sharedUnitColumn.equals(Optional.of(place)));
-    }
-
-    /** One for each column of units, so that a preview shows them as used. */
-    public List<ImportField> unitFields(List<String> header) {
-        return Stream.concat(
-                        ownUnitColumns.values().stream(), sharedUnitColumn.filter(any -> !columns.isEmpty()).stream())
-                .distinct()
-                .sorted()
-                .map(place -> ImportField.of(
-                                "unit-" + (place + 1),
-                                BilingualText.of("measured.unit"),
-                                List.<Predicate<String>>of(header.get(place)::equals))
-                        .firstWith(cell -> true))
-                .toList();
     }
 
     /** The cell at this place with its units. A column that is not one of measured numbers has none. */

@@ -3,7 +3,6 @@ package com.jitrace.app.table;
 import com.jitrace.app.text.LocalisableMessage;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** How a file separates decimals, judged by its numbers that have only one meaning. */
@@ -29,10 +28,6 @@ public enum DecimalMark {
         return Pattern.compile(
                 "[<>≤≥]? ?[+-]?((0|[0-9]{4,15}|[0-9]{1,3}(%1$s[0-9]{3}){1,4})%2$s[0-9]+|[0-9]{1,3}%2$s([0-9]{1,2}|[0-9]{4,}))( ?[\\p{L}%%°℃][^0-9]{0,8})?"
                         .formatted(thousands, mark));
-    }
-
-    public static DecimalMark of(ImportTable table) {
-        return of(table, IntStream.range(0, table.header().size()).boxed().toList());
     }
 
     /** By these columns of measured numbers. Of the others only decimal commas count, because a material like 1.4301 is no number. */

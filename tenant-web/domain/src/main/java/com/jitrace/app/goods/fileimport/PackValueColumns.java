@@ -10,7 +10,6 @@ import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.measurement.MeasuredColumns;
 import com.jitrace.app.measurement.MeasuredHeader;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
-import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTable;
@@ -70,8 +69,7 @@ final class PackValueColumns {
                         name,
                         new BilingualText(name, name),
                         List.of(header -> name(header).equals(name)))));
-        fields.addAll(measured(new MappedTable(table, fields, ColumnChoices.NONE), known)
-                .unitFields(table.header()));
+
         return fields;
     }
 

@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads all that the rows of a sheet say about their parts, and reports what cannot be read. It looks at no stored part. */
@@ -62,13 +61,11 @@ final class PartSheetReader {
                 .filter(one -> !one.unit().isEmpty() && file.has(PartSheetColumns.id(one)))
                 .map(one -> new MeasuredColumns.Column(file.column(PartSheetColumns.id(one)), one.name(), one.unit()))
                 .toList();
-        this.measuredColumns = new MeasuredColumns(file.table().header(), numbers);
+        this.measuredColumns = MeasuredColumns.of(file, numbers);
         this.decimalMark = DecimalMark.of(
                 file.table(),
                 numbers.stream().map(MeasuredColumns.Column::place).toList());
-        IntStream.range(0, file.table().header().size())
-                .filter(measuredColumns::holdsUnits)
-                .forEach(file::markUsed);
+
         String quantity = file.header(PartSheetColumns.QUANTITY);
         // brackets also hold a second name, as in 数量(Qty)
         this.quantityUnit = Optional.of(MeasuredHeader.of(quantity).unit())

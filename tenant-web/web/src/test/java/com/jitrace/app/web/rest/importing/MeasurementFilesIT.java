@@ -53,6 +53,30 @@ class MeasurementFilesIT {
                 .containsExactly("10.05", "10");
     }
 
+    @Test
+    void usualSpellingsOfUnitsAndVerdictsAreNoDeviations() {
+        TestSupply supply = TestSupply.drawn(BRAND, MAKER, 3);
+        BRAND.admin.post("parts/" + supply.parts().product(), """
+                {"tracing": "PIECE", "characteristics": [
+                  {"name": "inlet", "nominal": "60", "lower": "-10", "upper": "10", "unit": "Cel"},
+                  {"name": "torque", "nominal": "25", "lower": "-2", "upper": "2", "unit": "N.m"},
+                  {"name": "speed", "nominal": "3450", "lower": "-100", "upper": "100", "unit": "/min"},
+                  {"name": "内阻", "nominal": "12", "upper": "0.7", "unit": "mΩ"},
+                  {"name": "visual", "words": "OK"}]}""").expect(200);
+        APPLICATION.settleAndPublish();
+        assertThat(MAKER.supplier
+                        .csv(
+                                "partrecords/imports",
+                                "code,inlet [℃],torque [Nm],speed [1/min],内阻（mΩ）,visual",
+                                supply.parts().code(0) + ",65℃,25,3450,12.700000000000001,ok",
+                                supply.parts().code(1) + ",66 °C,25 N·m,3450 rpm,<12,合格",
+                                supply.parts().code(2) + ",61,25,3450,12,NOK")
+                        .expect(201)
+                        .rows("faults"))
+                .extracting(fault -> fault.getInt("row") + " " + fault.getString("code"))
+                .containsExactly("3 DIFFERS");
+    }
+
     private static void specifyMass(String part) {
         BRAND.admin
                 .post("parts/" + part, Body.of("tracing", "PIECE").and("characteristics", List.of(MASS)))
