@@ -38,7 +38,7 @@ public class PartCommissioner {
     public static final int ENTRIES_MAX = 500;
 
     /** The chain limits how often a batch touches items, and a delivery touches each piece up to three times. */
-    private static final int PORTION_PIECES_MAX = ChainLimits.BLOCK_TOUCHES_MAX * 3 / 10;
+    public static final int PORTION_PIECES_MAX = ChainLimits.BLOCK_TOUCHES_MAX * 3 / 10;
 
     /**
      * Items with one common record.

@@ -3,6 +3,7 @@ package com.jitrace.app.supply.registration;
 import com.jitrace.app.goods.lot.LotDateColumns;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.media.UploadedZip;
+import com.jitrace.app.goods.recording.PartCommissioner;
 import com.jitrace.app.measurement.MeasuredColumns;
 import com.jitrace.app.measurement.MeasuredHeader;
 import com.jitrace.app.measurement.MeasuredText;
@@ -18,7 +19,6 @@ import com.jitrace.app.table.MappedTable.FieldRow;
 import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.text.NumberParser;
 import com.jitrace.app.text.SpellingNormaliser;
-import com.jitrace.chain.entry.ChainLimits;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 
 /** Reads all that the rows of a sheet say about their parts, and reports what cannot be read. It looks at no stored part. */
 final class PartSheetReader {
-    /** As many as one entry of the chain can name. */
-    static final int ROW_PIECES_MAX = ChainLimits.ENTRY_ITEMS_MAX;
+    /** A box is commissioned, packed and shipped in one batch of the chain. */
+    static final int ROW_PIECES_MAX = PartCommissioner.PORTION_PIECES_MAX;
 
     private static final String NO_ITEM = "00000/0";
 

@@ -159,12 +159,13 @@ class PartSheetsIT {
         assertThat(foundry.send("lot,数量,单位,wall [mm]", "L1,2,箱,12").faults()).contains("sheet.quantity-unit");
         assertThat(foundry.send("lot,Qty (kg),wall", "L1,2,12").faults()).containsExactly("sheet.quantity-unit");
         grant(foundry, 200_000);
+        assertThat(foundry.send("lot,quantity,wall", "L1,60001,12").faults()).containsExactly("sheet.quantity");
         assertThat(BRAND.user
                         .csv(
                                 "dry-runs/supplier-sheets" + foundry.query(),
                                 "lot,quantity,wall",
-                                "L1,90000,12",
-                                "L2,90000,12")
+                                "L1,60000,12",
+                                "L2,60000,12")
                         .text())
                 .contains("order.licence");
         String batch = enter(foundry, "lot;quantity;wall", "L1;2,000;12.5", "L2;25.000;12", "L3;7 pcs;12");
