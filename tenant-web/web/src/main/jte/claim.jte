@@ -39,9 +39,9 @@
         <dt>${text.say("quality.severity")}</dt><dd>${text.say("quality.severity." + claim.fault().severity())}</dd>
       </dl>
       @for(var file : claim.files())
-        <form method="post" action="${page}${language.tag()}">
+        <form method="post" action="${page}${language.tag()}" target="_blank">
           <input type="hidden" name="secret" value="${secret}" />
-          <button class="button plain" name="file" value="${file.hash()}" data-testid="claim-file">${file.name()}</button>
+          <p><button class="button plain" name="file" value="${file.hash()}" data-testid="claim-file">${file.name()}</button></p>
         </form>
       @endfor
       <h2>${text.say("quality.answer")}</h2>
