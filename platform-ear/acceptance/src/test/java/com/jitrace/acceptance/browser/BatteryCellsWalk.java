@@ -5,8 +5,8 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import com.jitrace.acceptance.DeadlinePoller;
 import com.jitrace.acceptance.FreshBrand;
+import com.jitrace.launcher.process.DeadlinePoller;
 import com.microsoft.playwright.Page;
 import java.time.Duration;
 import java.util.List;
