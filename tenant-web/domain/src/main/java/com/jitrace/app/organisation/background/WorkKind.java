@@ -23,6 +23,8 @@ public enum WorkKind {
     ACCOUNTS(1, 1, Duration.ZERO),
     /** Loads what scans need while the database fails. */
     WARNINGS(1, 1, Duration.ZERO),
+    /** Tells the other web nodes that this one lives. */
+    HEARTBEAT(1, 1, Duration.ZERO),
     /** Finds the organisations whose chores are due. */
     SCHEDULE(1, 1, Duration.ZERO);
 
@@ -75,7 +77,12 @@ public enum WorkKind {
 
     /** Whether it is done for the whole installation every few seconds, without being woken. */
     boolean isPeriodic() {
-        return this == MAIL || this == ACCOUNTS || this == WARNINGS || this == SCHEDULE;
+        return this == MAIL || this == ACCOUNTS || this == WARNINGS || this == SCHEDULE || this == HEARTBEAT;
+    }
+
+    /** The pause between two turns of periodic work. */
+    Duration period() {
+        return Duration.ofSeconds(this == HEARTBEAT ? 1 : 3);
     }
 
     /** Whether an organisation gets a further turn beside one that is over its budget: a subscriber may hang in a partner's database. */

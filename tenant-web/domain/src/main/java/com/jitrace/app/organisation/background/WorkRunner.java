@@ -8,7 +8,6 @@ import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
@@ -20,8 +19,6 @@ import java.util.concurrent.ConcurrentHashMap;
 public class WorkRunner implements BackgroundWorker {
     /** Stands for the organisation in periodic work. */
     public static final OrganisationId INSTALLATION = new OrganisationId("0".repeat(32));
-
-    private static final NextWorkTurn NEXT_PERIOD = NextWorkTurn.after(Duration.ofSeconds(3));
 
     private final Instance<BackgroundWork> beans;
     private final Databases databases;
@@ -114,7 +111,7 @@ public class WorkRunner implements BackgroundWorker {
             turn.failed("background work (" + kind.label() + ")", e);
         } finally {
             if (kind.isPeriodic()) {
-                queue(kind).end(turn, NEXT_PERIOD);
+                queue(kind).end(turn, NextWorkTurn.after(kind.period()));
             } else if (next.isPresent()) {
                 queue(kind).end(turn, next.get());
             } else {

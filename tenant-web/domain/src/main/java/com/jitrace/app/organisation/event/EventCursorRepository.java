@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.event;
 
+import com.jitrace.app.organisation.background.WorkLease;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import jakarta.enterprise.context.Dependent;
@@ -67,13 +68,10 @@ class EventCursorRepository {
                 .execute(session);
     }
 
-    boolean lockIfFree(String subscriber, WebNode node, long now) {
-        return Sql.of(
-                                "SELECT holder IS NULL OR holder = ? OR lease_until < ? FROM event_cursor WHERE subscriber = ? FOR UPDATE",
-                                node.id(),
-                                now,
-                                subscriber)
-                        .number(session)
-                == 1;
+    /** Locks the subscriber's cursor, and returns its lease. */
+    WorkLease lock(String subscriber) {
+        return Sql.of("SELECT holder, lease_until FROM event_cursor WHERE subscriber = ? FOR UPDATE", subscriber)
+                .list(session, row -> new WorkLease(row.getString("holder"), row.getLong("lease_until")))
+                .getFirst();
     }
 }

@@ -1,6 +1,7 @@
 package com.jitrace.app.organisation.event;
 
 import com.jitrace.app.organisation.background.BackgroundWork;
+import com.jitrace.app.organisation.background.HeartbeatWorker;
 import com.jitrace.app.organisation.background.NextWorkTurn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
@@ -35,6 +36,7 @@ class EventDispatcher implements BackgroundWork, ScheduledTask {
     private final WorkRunner runner;
     private final EventCursorRepository eventCursorRepository;
     private final EventLog eventLog;
+    private final HeartbeatWorker heartbeatWorker;
 
     @Inject
     EventDispatcher(
@@ -45,7 +47,9 @@ class EventDispatcher implements BackgroundWork, ScheduledTask {
             Clock clock,
             WorkRunner runner,
             EventCursorRepository eventCursorRepository,
-            EventLog eventLog) {
+            EventLog eventLog,
+            HeartbeatWorker heartbeatWorker) {
+        this.heartbeatWorker = heartbeatWorker;
         this.databases = databases;
         this.domainEventRepository = domainEventRepository;
         this.eventListenerRegistry = eventListenerRegistry;
@@ -146,6 +150,12 @@ class EventDispatcher implements BackgroundWork, ScheduledTask {
     }
 
     private ListenerSubscription subscription(DomainEventListener subscriber) {
-        return new ListenerSubscription(domainEventRepository, eventCursorRepository, subscriber, node, clock.millis());
+        return new ListenerSubscription(
+                domainEventRepository,
+                eventCursorRepository,
+                subscriber,
+                node,
+                clock.millis(),
+                heartbeatWorker.silentFor(HeartbeatWorker.SILENCE_FOR_LONG_WORK));
     }
 }

@@ -2,9 +2,11 @@ package com.jitrace.app.organisation.event;
 
 import com.jitrace.app.organisation.background.Backoff;
 import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.organisation.background.WorkLease;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /** Cursor, lease and retries of one subscriber in one organisation, in the caller's transaction. */
 record ListenerSubscription(
@@ -13,7 +15,8 @@ record ListenerSubscription(
 
         DomainEventListener subscriber,
         WebNode node,
-        long now) {
+        long now,
+        Set<String> silentNodes) {
     static final Backoff BACKOFF = Backoff.doubling(Duration.ofSeconds(1), Duration.ofMinutes(5));
 
     private static final int EVENTS_PER_QUERY_MAX = 20;
@@ -56,7 +59,8 @@ record ListenerSubscription(
 
     /** Locks the cursor. */
     private boolean isOursOrFree() {
-        return eventCursorRepository.lockIfFree(subscriber.name(), node, now);
+        WorkLease lease = eventCursorRepository.lock(subscriber.name());
+        return lease.isOf(node) || lease.isOver(now, silentNodes);
     }
 
     private List<Due> leaseNext() {

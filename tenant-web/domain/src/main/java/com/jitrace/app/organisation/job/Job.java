@@ -14,6 +14,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -215,9 +216,9 @@ public class Job {
         return state == State.RUNNING && starts == run.starts;
     }
 
-    /** Whether it counts as running although no node works on it: its lease has expired, or this node held the lease before its own restart. */
-    boolean isLeft(WebNode asked, boolean justStarted, long now) {
-        return state == State.RUNNING && (lease.isOver(now) || justStarted && lease.isOf(asked));
+    /** Whether it counts as running although no node works on it: its lease is over, or this node held the lease before its own restart. */
+    boolean isLeft(WebNode asked, boolean justStarted, long now, Set<String> silentNodes) {
+        return state == State.RUNNING && (lease.isOver(now, silentNodes) || (justStarted && lease.isOf(asked)));
     }
 
     void waitsAgain() {

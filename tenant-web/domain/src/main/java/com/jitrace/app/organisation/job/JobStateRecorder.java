@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.job;
 
+import com.jitrace.app.organisation.background.HeartbeatWorker;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
@@ -30,6 +31,7 @@ public class JobStateRecorder {
     private final JobFinisher jobFinisher;
     private final IdGenerator idGenerator;
     private final JobRepository jobRepository;
+    private final HeartbeatWorker heartbeatWorker;
 
     @Inject
     JobStateRecorder(
@@ -38,7 +40,9 @@ public class JobStateRecorder {
             WebNode node,
             JobFinisher jobFinisher,
             IdGenerator idGenerator,
-            JobRepository jobRepository) {
+            JobRepository jobRepository,
+            HeartbeatWorker heartbeatWorker) {
+        this.heartbeatWorker = heartbeatWorker;
         this.databases = databases;
         this.clock = clock;
         this.node = node;
@@ -57,7 +61,11 @@ public class JobStateRecorder {
             for (String id : jobRepository.inState(Job.State.RUNNING)) {
                 // the lock reads the latest version of the row, which another node may have changed
                 Job job = jobRepository.lock(id).orElseThrow();
-                if (job.isLeft(node, justStarted, clock.millis())) {
+                if (job.isLeft(
+                        node,
+                        justStarted,
+                        clock.millis(),
+                        heartbeatWorker.silentFor(HeartbeatWorker.SILENCE_FOR_LONG_WORK))) {
                     waitAgain(organisation, job);
                 }
             }

@@ -4,7 +4,9 @@ import com.jitrace.app.organisation.background.Backoff;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,11 +34,15 @@ final class OutboxRoundScheduler {
 
     private record Pause(int failures, long until) {}
 
+    private record Running(Thread thread, long since) {}
+
     private final Predicate<OrganisationId> round;
     private final Executor threads;
     private final Clock clock;
     private final Set<OrganisationId> unfinished = ConcurrentHashMap.newKeySet();
     private final Map<OrganisationId, Pause> failing = new ConcurrentHashMap<>();
+    private final Map<OrganisationId, Running> running = new ConcurrentHashMap<>();
+    private final OutboxLongWaitLog longWaitLog = new OutboxLongWaitLog();
 
     /** @param round sends what waits; true while statements of the organisation are not certified yet */
     OutboxRoundScheduler(Predicate<OrganisationId> round, Executor threads, Clock clock) {
@@ -50,6 +56,13 @@ final class OutboxRoundScheduler {
         Pause pause = failing.get(organisation);
         boolean pausing = pause != null && (clock.millis() < pause.until() || unfinished.size() >= UNFINISHED_MAX);
         if (pausing || !unfinished.add(organisation)) {
+            Optional.ofNullable(running.get(organisation))
+                    .ifPresent(one -> longWaitLog.note(
+                            organisation,
+                            clock.millis(),
+                            one.since(),
+                            () -> "a round of sending that is at "
+                                    + Arrays.toString(one.thread().getStackTrace())));
             return true;
         }
         CompletableFuture<Boolean> result = new CompletableFuture<>();
@@ -64,6 +77,7 @@ final class OutboxRoundScheduler {
 
     private void run(OrganisationId organisation, CompletableFuture<Boolean> result) {
         boolean waits = true;
+        running.put(organisation, new Running(Thread.currentThread(), clock.millis()));
         try {
             waits = round.test(organisation);
             if (failing.remove(organisation) != null) {
@@ -75,8 +89,12 @@ final class OutboxRoundScheduler {
             failing.put(organisation, new Pause(failures + 1, BACKOFF.retryAt(clock.millis(), failures)));
             if (before == null) {
                 LOG.log(Level.WARNING, "sending for " + organisation + " failed; it is tried again", e);
+            } else {
+                LOG.info("sending for " + organisation + " failed " + (failures + 1) + " times in a row, and pauses: "
+                        + e);
             }
         } finally {
+            running.remove(organisation);
             unfinished.remove(organisation);
             result.complete(waits);
         }

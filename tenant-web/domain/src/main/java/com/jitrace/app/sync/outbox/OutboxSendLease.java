@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.outbox;
 
+import com.jitrace.app.organisation.background.HeartbeatWorker;
 import com.jitrace.app.organisation.background.WorkLease;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -11,19 +12,29 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Lets one web node at a time send an organisation's outbox, so that no decision is signed twice. A node takes the lease with its row locked,
- * renews it after half its time and releases it when nothing waits. Another node can take it once it has expired.
+ * renews it after half its time and releases it when nothing waits. Another node can take it once it has expired, or its holder's heartbeat has stopped.
  */
 final class OutboxSendLease {
     /** How long a lease lasts without renewal. */
     static final Duration LEASE = Duration.ofSeconds(30);
 
+    /** It is short, because sales and recalls wait meanwhile, and because a node that only seemed dead loses nothing. */
+    static final Duration SILENCE = Duration.ofSeconds(2);
+
     private final Databases databases;
+    private final HeartbeatWorker heartbeatWorker;
     private final WebNode node;
     private final Clock clock;
     private final OutboxRepository outboxRepository;
     private final Map<OrganisationId, Long> heldUntil = new ConcurrentHashMap<>();
 
-    OutboxSendLease(OutboxRepository outboxRepository, Databases databases, WebNode node, Clock clock) {
+    OutboxSendLease(
+            OutboxRepository outboxRepository,
+            Databases databases,
+            WebNode node,
+            Clock clock,
+            HeartbeatWorker heartbeatWorker) {
+        this.heartbeatWorker = heartbeatWorker;
         this.outboxRepository = outboxRepository;
         this.databases = databases;
         this.node = node;
@@ -39,7 +50,7 @@ final class OutboxSendLease {
         long until = now + LEASE.toMillis();
         boolean taken = databases.inTransaction(organisation, () -> {
             WorkLease lease = outboxRepository.lockLease();
-            boolean free = lease.isOf(node) || lease.isOver(now);
+            boolean free = lease.isOf(node) || lease.isOver(now, heartbeatWorker.silentFor(SILENCE));
             if (free) {
                 lease.take(node, until);
             }
@@ -69,9 +80,13 @@ final class OutboxSendLease {
 
     /**
      * Whether this node still has the lease, in the transaction that signs. The row stays locked until the transaction ends, so a node that was
-     * suspended for a while cannot sign what another node has signed meanwhile.
+     * suspended for a while cannot sign what another node has signed meanwhile. It must then take the lease anew.
      */
-    boolean stillOurs() {
-        return outboxRepository.lockLease().isHeldBy(node, clock.millis());
+    boolean stillOurs(OrganisationId organisation) {
+        boolean ours = outboxRepository.lockLease().isHeldBy(node, clock.millis());
+        if (!ours) {
+            heldUntil.remove(organisation);
+        }
+        return ours;
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.outbox;
 
+import com.jitrace.app.organisation.background.HeartbeatWorker;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.WebNode;
@@ -26,6 +27,7 @@ public class OutboxSender {
     private final Clock clock;
     private final OutboxSendLease turn;
     private final OutboxRepository outboxRepository;
+    private final OutboxLongWaitLog longWaitLog = new OutboxLongWaitLog();
 
     /** When the oldest statement of each organisation that is not final was accepted. */
     private final Map<OrganisationId, Long> waitingSince = new ConcurrentHashMap<>();
@@ -38,13 +40,14 @@ public class OutboxSender {
             PreSubmitDataDeliverer preSubmitDataDeliverer,
             WebNode node,
             Clock clock,
-            OutboxRepository outboxRepository) {
+            OutboxRepository outboxRepository,
+            HeartbeatWorker heartbeatWorker) {
         this.databases = databases;
         this.outboxSigner = outboxSigner;
         this.batchSubmitter = batchSubmitter;
         this.preSubmitDataDeliverer = preSubmitDataDeliverer;
         this.clock = clock;
-        this.turn = new OutboxSendLease(outboxRepository, databases, node, clock);
+        this.turn = new OutboxSendLease(outboxRepository, databases, node, clock, heartbeatWorker);
         this.outboxRepository = outboxRepository;
     }
 
@@ -63,12 +66,33 @@ public class OutboxSender {
         }
         long oldest = open.isEmpty() ? clock.millis() : open.getFirst().openSince();
         waitingSince.put(organisation, parked.values().stream().reduce(oldest, Math::min));
-        if (turn.take(organisation)) {
+        boolean sends = turn.take(organisation);
+        longWaitLog.note(
+                organisation,
+                clock.millis(),
+                waitingSince.getOrDefault(organisation, oldest),
+                () -> stage(open, parked, sends));
+        if (sends) {
             List<Long> unsigned = unsigned(open);
             batchSubmitter.submit(
                     organisation, unsigned.isEmpty() ? open : sign(organisation, unsigned, parked.keySet()));
         }
         return true;
+    }
+
+    /** What the oldest record waits for. */
+    private static String stage(List<OutboxRepository.Head> open, Map<Long, Long> parked, boolean sends) {
+        if (open.isEmpty()
+                || parked.values().stream()
+                        .anyMatch(since -> since <= open.getFirst().openSince())) {
+            return "another organisation's database";
+        }
+        if (!sends) {
+            return "another web node, which has the lease for sending";
+        }
+        return open.getFirst().isSigned()
+                ? "the chain to certify it, or the read model to take its block"
+                : "its signature";
     }
 
     private static List<Long> unsigned(List<OutboxRepository.Head> open) {
@@ -84,7 +108,7 @@ public class OutboxSender {
     /** Returns the open rows as they are afterwards. */
     private List<OutboxRepository.Head> sign(OrganisationId organisation, List<Long> unsigned, Set<Long> parked) {
         return databases.inTransaction(organisation, () -> {
-            if (turn.stillOurs()) {
+            if (turn.stillOurs(organisation)) {
                 outboxSigner.signTogether(organisation, outboxRepository.unsigned(unsigned));
             }
             return outboxRepository.heads(parked, ROWS_PER_ROUND);

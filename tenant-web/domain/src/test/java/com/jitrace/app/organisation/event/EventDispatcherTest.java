@@ -3,6 +3,8 @@ package com.jitrace.app.organisation.event;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.zxing.Result;
+import com.jitrace.app.organisation.background.HeartbeatWorker;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.background.WorkTurn;
@@ -231,7 +233,8 @@ public class EventDispatcherTest {
                         APPLICATION.clock(),
                         APPLICATION.the(WorkRunner.class),
                         APPLICATION.the(EventCursorRepository.class),
-                        eventLog)
+                        eventLog,
+                        APPLICATION.the(HeartbeatWorker.class))
                 .deliver(
                         new WorkTurn(BRAND, APPLICATION.clock()),
                         new Recorder(type, repeatsSeveral, delivered, handling));

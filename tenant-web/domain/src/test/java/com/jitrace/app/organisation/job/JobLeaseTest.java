@@ -20,24 +20,31 @@ class JobLeaseTest {
     @Test
     void aJobIsLeftOnceItsLeaseIsOver() {
         run(HERE, 100);
-        assertThat(job.isLeft(THERE, !JUST_STARTED, 100)).isFalse();
-        assertThat(job.isLeft(THERE, !JUST_STARTED, 101)).isTrue();
-        assertThat(job.isLeft(HERE, !JUST_STARTED, 101)).isTrue();
+        assertThat(job.isLeft(THERE, !JUST_STARTED, 100, Set.of())).isFalse();
+        assertThat(job.isLeft(THERE, !JUST_STARTED, 101, Set.of())).isTrue();
+        assertThat(job.isLeft(HERE, !JUST_STARTED, 101, Set.of())).isTrue();
+    }
+
+    @Test
+    void aJobIsLeftOnceItsNodeIsSilent() {
+        run(HERE, 100);
+        assertThat(job.isLeft(THERE, !JUST_STARTED, 50, Set.of(THERE.id()))).isFalse();
+        assertThat(job.isLeft(THERE, !JUST_STARTED, 50, Set.of(HERE.id()))).isTrue();
     }
 
     @Test
     void whatANodeHeldBeforeItStartedAgainIsLeftAndOnlyThat() {
         run(HERE, 100);
-        assertThat(job.isLeft(HERE, JUST_STARTED, 50)).isTrue();
-        assertThat(job.isLeft(THERE, JUST_STARTED, 50)).isFalse();
+        assertThat(job.isLeft(HERE, JUST_STARTED, 50, Set.of())).isTrue();
+        assertThat(job.isLeft(THERE, JUST_STARTED, 50, Set.of())).isFalse();
     }
 
     @Test
     void whatWaitsOrIsOverIsNobodys() {
-        assertThat(job.isLeft(HERE, JUST_STARTED, 1_000)).isFalse();
+        assertThat(job.isLeft(HERE, JUST_STARTED, 1_000, Set.of())).isFalse();
         run(HERE, 100);
         job.failed("job.broken", "", 90);
-        assertThat(job.isLeft(HERE, JUST_STARTED, 1_000)).isFalse();
+        assertThat(job.isLeft(HERE, JUST_STARTED, 1_000, Set.of())).isFalse();
     }
 
     @Test

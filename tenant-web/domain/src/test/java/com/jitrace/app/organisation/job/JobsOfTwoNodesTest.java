@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.background.HeartbeatWorker;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
@@ -141,7 +142,8 @@ class JobsOfTwoNodesTest {
                 new WebNode(digit.repeat(32)),
                 APPLICATION.the(JobFinisher.class),
                 APPLICATION.the(IdGenerator.class),
-                APPLICATION.the(JobRepository.class));
+                APPLICATION.the(JobRepository.class),
+                APPLICATION.the(HeartbeatWorker.class));
     }
 
     private void order() {

@@ -2,6 +2,8 @@ package com.jitrace.app.sync.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.organisation.background.HeartbeatWorker;
+import com.jitrace.app.organisation.background.TestHeartbeats;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -12,11 +14,14 @@ import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.entry.RevokeAuthorisationStatement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +38,7 @@ class OutboxOfTwoNodesTest {
 
     private final ManualClock clock = new ManualClock();
     private final Keyring keyring = APPLICATION.the(Keyring.class);
+    private final Map<String, HeartbeatWorker> heartbeats = new HashMap<>();
     private final OutboxSendLease one = turn("1");
     private final OutboxSendLease two = turn("2");
 
@@ -76,6 +82,29 @@ class OutboxOfTwoNodesTest {
         assertThat(maySign(one)).isFalse();
         assertThat(maySign(two)).isTrue();
         assertThat(one.take(ORGANISATION)).isFalse();
+    }
+
+    @Test
+    void aNodeWhoseHeartbeatStopsLosesTheTurnWithinSeconds() {
+        assertThat(one.take(ORGANISATION)).isTrue();
+        beatFor(5, "1", "2");
+        assertThat(two.take(ORGANISATION)).isFalse();
+        beatFor(2, "2");
+        assertThat(two.take(ORGANISATION)).isTrue();
+        assertThat(maySign(one)).isFalse();
+        two.over(ORGANISATION);
+        assertThat(one.take(ORGANISATION) && maySign(one))
+                .as("it only seemed dead, and need not wait for its old lease to end")
+                .isTrue();
+    }
+
+    @Test
+    void aPauseOfTheDatabaseIsNotTheSilenceOfANode() {
+        assertThat(one.take(ORGANISATION)).isTrue();
+        beatFor(1, "1", "2");
+        clock.move(Duration.ofSeconds(10));
+        beatFor(1, "2");
+        assertThat(two.take(ORGANISATION)).isFalse();
     }
 
     @Test
@@ -145,11 +174,26 @@ class OutboxOfTwoNodesTest {
     }
 
     private boolean maySign(OutboxSendLease turn) {
-        return DATABASES.inTransaction(ORGANISATION, turn::stillOurs);
+        return DATABASES.inTransaction(ORGANISATION, () -> turn.stillOurs(ORGANISATION));
     }
 
     private OutboxSendLease turn(String digit) {
         return new OutboxSendLease(
-                APPLICATION.the(OutboxRepository.class), DATABASES, new WebNode(digit.repeat(32)), clock);
+                APPLICATION.the(OutboxRepository.class),
+                DATABASES,
+                new WebNode(digit.repeat(32)),
+                clock,
+                heartbeat(digit));
+    }
+
+    private HeartbeatWorker heartbeat(String digit) {
+        return heartbeats.computeIfAbsent(digit, any -> TestHeartbeats.of(new WebNode(digit.repeat(32)), clock));
+    }
+
+    private void beatFor(int seconds, String... digits) {
+        for (int second = 0; second < seconds; second++) {
+            clock.move(A_SECOND);
+            TestHeartbeats.beat(Stream.of(digits).map(this::heartbeat).toArray(HeartbeatWorker[]::new));
+        }
     }
 }

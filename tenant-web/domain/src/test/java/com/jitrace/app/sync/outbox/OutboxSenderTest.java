@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.jitrace.app.goods.catalogue.ProductForm;
 import com.jitrace.app.goods.catalogue.ProductService;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.background.HeartbeatWorker;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.WebNode;
@@ -57,7 +58,8 @@ class OutboxSenderTest {
                 application.the(PreSubmitDataDeliverer.class),
                 application.the(WebNode.class),
                 application.clock(),
-                application.the(OutboxRepository.class));
+                application.the(OutboxRepository.class),
+                application.the(HeartbeatWorker.class));
         fresh.round(brand.id());
         application.clock().move(Duration.ofSeconds(3));
         assertThat(fresh.lagMillis()).isEqualTo(3_000);

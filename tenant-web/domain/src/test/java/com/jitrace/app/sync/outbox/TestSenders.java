@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.outbox;
 
+import com.jitrace.app.organisation.background.HeartbeatWorker;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.key.OrganisationKeyRepository;
@@ -45,6 +46,7 @@ final class TestSenders {
                 application.the(PreSubmitDataDeliverer.class),
                 node,
                 clock,
-                TestApplication.running().the(OutboxRepository.class));
+                TestApplication.running().the(OutboxRepository.class),
+                application.the(HeartbeatWorker.class));
     }
 }
