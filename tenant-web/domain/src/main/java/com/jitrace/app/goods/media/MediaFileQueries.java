@@ -26,7 +26,7 @@ public class MediaFileQueries {
 
     /** A file in the open database. */
     public Optional<MediaFile> find(String hash) {
-        return Optional.ofNullable(session.find(MediaFile.class, hash));
+        return Optional.ofNullable(session.find(MediaFile.class, Sql.ascii(hash)));
     }
 
     /** Those of these files that the open database has, by their hashes. */

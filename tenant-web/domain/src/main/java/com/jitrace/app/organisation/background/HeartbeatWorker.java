@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.background;
 
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.WebNode;
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -29,15 +29,15 @@ public class HeartbeatWorker implements BackgroundWork {
 
     private record Watch(long lookedAt, Map<String, Beat> beats) {}
 
-    private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final HeartbeatRepository heartbeatRepository;
     private final WebNode node;
     private final Clock clock;
     private volatile Watch watch = new Watch(0, Map.of());
 
     @Inject
-    HeartbeatWorker(UnitOfWork unitOfWork, HeartbeatRepository heartbeatRepository, WebNode node, Clock clock) {
-        this.unitOfWork = unitOfWork;
+    HeartbeatWorker(Databases databases, HeartbeatRepository heartbeatRepository, WebNode node, Clock clock) {
+        this.databases = databases;
         this.heartbeatRepository = heartbeatRepository;
         this.node = node;
         this.clock = clock;
@@ -55,7 +55,7 @@ public class HeartbeatWorker implements BackgroundWork {
     }
 
     void beat() {
-        Map<String, Long> lastBeats = unitOfWork.inControlDatabase(() -> {
+        Map<String, Long> lastBeats = databases.inControlTransaction(() -> {
             heartbeatRepository.beat(node, clock.millis());
             return heartbeatRepository.lastBeats();
         });

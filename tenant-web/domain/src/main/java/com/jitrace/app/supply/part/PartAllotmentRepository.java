@@ -33,8 +33,8 @@ public class PartAllotmentRepository {
     public Optional<CodeAllotment> find(String party, String product) {
         return session.createQuery(
                         "from CodeAllotment a where a.partyId = :party and a.productId = :product", CodeAllotment.class)
-                .setParameter("party", party)
-                .setParameter("product", product)
+                .setParameter("party", Sql.ascii(party))
+                .setParameter("product", Sql.ascii(product))
                 .uniqueResultOptional();
     }
 

@@ -8,7 +8,6 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.quality.QualityNoticeHandlingService.Done;
 import com.jitrace.app.supply.quality.QualityNoticeHandlingService.NotDone;
@@ -142,7 +141,7 @@ public class ComplaintService {
     public Outcome attach(String id, QualityNoticeFile.Upload file, boolean forSuppliers) {
         SignedInUser who = unitOfWork.user();
         Optional<String> lacking =
-                mediaFileCopier.handOver(who.organisation(), who.organisation(), List.of(Sql.ascii(file.hash())));
+                mediaFileCopier.handOver(who.organisation(), who.organisation(), List.of(file.hash()));
         return change(id, notice -> {
             if (lacking.isPresent()) {
                 return lacking;

@@ -5,7 +5,6 @@ import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.organisation.link.SecretLinkService;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -55,7 +54,7 @@ class QualityClaimAnswerWriter {
             return fault.get();
         }
         List<String> hashes =
-                answer.file().map(file -> Sql.ascii(file.hash())).stream().toList();
+                answer.file().map(QualityNoticeFile.Upload::hash).stream().toList();
         if (mediaFileCopier
                 .handOver(unitOfWork.user().organisation(), manufacturer, hashes)
                 .isPresent()) {

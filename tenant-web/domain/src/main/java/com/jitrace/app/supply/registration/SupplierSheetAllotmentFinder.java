@@ -5,7 +5,6 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.AllotmentLookup;
 import com.jitrace.app.supply.part.PartAllotmentRepository;
@@ -53,7 +52,7 @@ public class SupplierSheetAllotmentFinder {
     public Optional<SupplierSheetTarget> find(String party, String product) {
         return unitOfWork
                 .inTransaction(() -> partAllotmentRepository
-                        .find(Sql.ascii(party), Sql.ascii(product))
+                        .find(party, product)
                         .filter(allotment -> supplierAuthorisationChecker.covers(party, product))
                         .map(allotment -> new SupplierSheetTarget(
                                 allotment,

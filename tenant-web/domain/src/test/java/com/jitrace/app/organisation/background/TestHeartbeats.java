@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.background;
 
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.WebNode;
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.testing.TestApplication;
 import java.time.Clock;
 import java.util.stream.Stream;
@@ -13,7 +13,7 @@ public final class TestHeartbeats {
     public static HeartbeatWorker of(WebNode node, Clock clock) {
         TestApplication application = TestApplication.running();
         return new HeartbeatWorker(
-                application.the(UnitOfWork.class), application.the(HeartbeatRepository.class), node, clock);
+                application.the(Databases.class), application.the(HeartbeatRepository.class), node, clock);
     }
 
     public static void beat(HeartbeatWorker... nodes) {
