@@ -156,6 +156,7 @@ class GateSampler {
                             || isInspectedByLot(part.item().product()))
                     .collect(Collectors.toMap(LotInspection.Id::of, part -> part, (first, other) -> first))
                     .forEach((lot, part) -> {
+                        lotPlan(lot.productId()).ifPresent(plan -> lotInspector.applyPlan(part, plan));
                         if (lotInspector.isStopped(part)) {
                             lotInspector.holdLaterParts(part);
                             stopped.add(lot);

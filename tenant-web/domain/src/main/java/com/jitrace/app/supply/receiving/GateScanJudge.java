@@ -5,6 +5,7 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.movement.MovementRuleResult;
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.measurement.UnreadableCause;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.GatePartItem;
@@ -13,13 +14,16 @@ import com.jitrace.app.supply.decision.GateScanInput;
 import com.jitrace.app.supply.decision.GateScannedGoods;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.app.supply.gate.ReceivingGate;
+import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.receiving.GateScanService.Answer;
 import com.jitrace.app.supply.receiving.GateScanService.Decided;
 import com.jitrace.app.supply.receiving.GateScanService.MeasurementsAsked;
 import com.jitrace.app.supply.specification.CharacteristicValuesReading;
 import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.supply.specification.Specification;
+import com.jitrace.app.supply.specification.SpecificationComparison;
 import com.jitrace.app.text.BilingualText;
+import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -27,12 +31,16 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Decides about one scan and stores the decision, in a transaction that holds the lock of all gates. */
 @ApplicationScoped
 class GateScanJudge {
     /** Scans that are older than this, or from the future, get the present time, because the chain would refuse theirs. */
     private static final long AGE_MILLIS_MAX = 71 * 3_600_000L;
+
+    /** Shorter numbers, such as that of box 2, are usual values too. */
+    private static final int SCANNED_CHARACTERS_MIN = 4;
 
     private final UnitOfWork unitOfWork;
     private final GateSampler gateSampler;
@@ -41,6 +49,7 @@ class GateScanJudge {
     private final GatePartStateRepository gatePartStateRepository;
     private final WaitingGateScanRepository waitingGateScanRepository;
     private final GateScanRepository gateScanRepository;
+    private final PartRepository partRepository;
 
     @Inject
     GateScanJudge(
@@ -50,7 +59,8 @@ class GateScanJudge {
             RepeatedCodeHandler repeatedCodeHandler,
             GatePartStateRepository gatePartStateRepository,
             WaitingGateScanRepository waitingGateScanRepository,
-            GateScanRepository gateScanRepository) {
+            GateScanRepository gateScanRepository,
+            PartRepository partRepository) {
         this.unitOfWork = unitOfWork;
         this.gateSampler = gateSampler;
         this.gateDecisionLog = gateDecisionLog;
@@ -58,6 +68,7 @@ class GateScanJudge {
         this.gatePartStateRepository = gatePartStateRepository;
         this.waitingGateScanRepository = waitingGateScanRepository;
         this.gateScanRepository = gateScanRepository;
+        this.partRepository = partRepository;
     }
 
     /** A scan that is sent again gets its first decision. Values that cannot be read decide nothing, and are asked for again. */
@@ -79,15 +90,36 @@ class GateScanJudge {
         CharacteristicValuesReading reading = CharacteristicValuesReading.of(
                 demanded.get(), asked.scan().measured().orElseThrow());
         // a typing error would stay with the part, and count against its supplier
-        if (!reading.unreadable().isEmpty() && asked.scan().offline() != GateScanInput.Offline.LET_IN) {
-            return new MeasurementsAsked(
-                    asked.clientId(), item.orElseThrow(), demanded.get(), "", reading.unreadable());
+        List<CharacteristicValuesReading.Unreadable> unreadable = Stream.concat(
+                        reading.unreadable().stream(),
+                        lotNumbersAmong(
+                                asked.scan().measured().orElseThrow(),
+                                demanded.get().compare(reading.values())))
+                .toList();
+        if (!unreadable.isEmpty() && asked.scan().offline() != GateScanInput.Offline.LET_IN) {
+            return new MeasurementsAsked(asked.clientId(), item.orElseThrow(), demanded.get(), "", unreadable);
         }
+        boolean hasValues =
+                !reading.values().values().isEmpty() || !reading.unknown().isEmpty();
         GateScanInput read = asked.scan()
-                .withMeasured(Optional.of(reading.values())
-                        .filter(any -> reading.unreadable().isEmpty()));
+                .withMeasured(Optional.of(reading.values()).filter(any -> hasValues && unreadable.isEmpty()));
         return decide(
                 gate, new AskedScan(asked.who(), asked.self(), read, asked.clientId(), asked.code()), seen, ofRules);
+    }
+
+    /** A scanner types a supplier's own barcode into the field of a value, and a number of digits would stop the lot as a deviation. */
+    private Stream<CharacteristicValuesReading.Unreadable> lotNumbersAmong(
+            MeasuredValues typed, SpecificationComparison compared) {
+        return compared.deviations().stream()
+                .flatMap(deviation -> typed.value(deviation.name()).stream()
+                        .map(value -> value.text().strip())
+                        .filter(text -> text.length() >= SCANNED_CHARACTERS_MIN
+                                && !partRepository.numbered(text).isEmpty())
+                        .map(text -> new CharacteristicValuesReading.Unreadable(
+                                deviation.name(),
+                                text,
+                                UnreadableCause.NOT_A_NUMBER,
+                                LocalisableMessage.of("receiving.lot.number-as-value"))));
     }
 
     Answer decide(ReceivingGate gate, AskedScan asked, SeenAtGate seen, MovementRuleResult ofRules) {

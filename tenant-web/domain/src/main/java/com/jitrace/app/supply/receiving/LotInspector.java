@@ -73,8 +73,12 @@ class LotInspector {
 
     /** How many more parts of this part's lot must be measured. None once a person has released the lot after its stop. */
     int missing(GatePartFacts part, LotSamplingPlan plan) {
+        boolean isReleased = lotInspectionRepository
+                .find(LotInspection.Id.of(part))
+                .filter(inspection -> inspection.holdCause().isPresent() && !isStopped(inspection))
+                .isPresent();
         LotSample sample = sample(part, plan);
-        return sample.failed() > sample.acceptanceNumber() && !sample.stopped()
+        return isReleased && sample.failed() > sample.acceptanceNumber()
                 ? 0
                 : Math.max(0, sample.sampleSize() - sample.measured());
     }
@@ -85,12 +89,25 @@ class LotInspector {
         int failedBefore = inspection.failed();
         inspection.count(before.standing().sample(), result);
         if (inspection.failed() > failedBefore && !isStopped(inspection)) {
-            Lot lot = lot(before);
-            if (inspection.failed() > plan.forLotOf(lot.parts().count()).acceptanceNumber()) {
-                String cause = inspection.holdCause().orElseGet(idGenerator::next);
-                inspection.stop(cause, lot.number());
-                hold(cause, lot.parts());
-            }
+            stopIfTooManyFailed(inspection, before, plan);
+        }
+    }
+
+    /** Stops this part's lot if its plan has become stricter than its failures allow, unless a person has decided about it. */
+    void applyPlan(GatePartFacts part, LotSamplingPlan plan) {
+        lotInspectionRepository
+                .find(LotInspection.Id.of(part))
+                .filter(inspection ->
+                        inspection.failed() > 0 && inspection.holdCause().isEmpty())
+                .ifPresent(inspection -> stopIfTooManyFailed(inspection, part, plan));
+    }
+
+    private void stopIfTooManyFailed(LotInspection inspection, GatePartFacts part, LotSamplingPlan plan) {
+        Lot lot = lot(part);
+        if (inspection.failed() > plan.forLotOf(lot.parts().count()).acceptanceNumber()) {
+            String cause = inspection.holdCause().orElseGet(idGenerator::next);
+            inspection.stop(cause, lot.number());
+            hold(cause, lot.parts());
         }
     }
 

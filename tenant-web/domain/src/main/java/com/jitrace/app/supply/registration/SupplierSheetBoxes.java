@@ -1,7 +1,9 @@
 package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredPartRecord;
+import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EventDetails;
@@ -29,9 +31,12 @@ class SupplierSheetBoxes {
 
     private final UnitLabelRepository unitLabelRepository;
     private final UnitRepository unitRepository;
+    private final PartRepository partRepository;
 
     @Inject
-    SupplierSheetBoxes(UnitLabelRepository unitLabelRepository, UnitRepository unitRepository) {
+    SupplierSheetBoxes(
+            UnitLabelRepository unitLabelRepository, UnitRepository unitRepository, PartRepository partRepository) {
+        this.partRepository = partRepository;
         this.unitRepository = unitRepository;
         this.unitLabelRepository = unitLabelRepository;
     }
@@ -41,16 +46,21 @@ class SupplierSheetBoxes {
         return record.commitment().substring(0, UNIT_ID_DIGITS);
     }
 
-    static boolean getsBox(StoredPartRecord record) {
-        return record.last() > record.first();
-    }
-
-    /** Numbers the boxes of a sheet in the order of its rows, like 7F3KQ-001. */
-    void number(List<StoredPartRecord> records) {
+    /** Those of a sheet's records that get a box, in the order of its rows. Parts that are traced by piece need a label each. */
+    List<StoredPartRecord> among(List<StoredPartRecord> records) {
         List<StoredPartRecord> boxes = records.stream()
-                .filter(SupplierSheetBoxes::getsBox)
+                .filter(record -> record.last() > record.first())
                 .sorted(Comparator.comparingInt(StoredPartRecord::first))
                 .toList();
+        return boxes.isEmpty() || isTracedByLot(boxes.getFirst().productId()) ? boxes : List.of();
+    }
+
+    private boolean isTracedByLot(String product) {
+        return partRepository.number(product).orElseThrow().tracing() == TracingMode.LOT;
+    }
+
+    /** Numbers the boxes of a sheet in this order, like 7F3KQ-001. */
+    void number(List<StoredPartRecord> boxes) {
         unitLabelRepository.keepAll(IntStream.range(0, boxes.size())
                 .boxed()
                 .collect(Collectors.toMap(

@@ -60,10 +60,12 @@ class SupplierSheetListener implements DomainEventListener {
         return databases.inTransaction(brand, () -> {
             if (sheets.beginRegistration(issue.subject())) {
                 List<StoredPartRecord> records = partMakerQueries.records(issue.subject());
-                supplierSheetBoxes.number(records);
+                List<StoredPartRecord> boxes = supplierSheetBoxes.among(records);
+                supplierSheetBoxes.number(boxes);
+                Set<StoredPartRecord> boxed = Set.copyOf(boxes);
                 for (int from = 0; from < records.size(); from += RECORDS_MAX) {
                     List<StoredPartRecord> some = records.subList(from, Math.min(records.size(), from + RECORDS_MAX));
-                    long submission = outbox.addAgain(brand, issue.author(), entries(issue.author(), some));
+                    long submission = outbox.addAgain(brand, issue.author(), entries(issue.author(), some, boxed));
                     some.forEach(one -> one.sentWith(submission));
                     sheets.registeredWith(issue.subject(), submission);
                 }
@@ -72,16 +74,17 @@ class SupplierSheetListener implements DomainEventListener {
         });
     }
 
-    private static List<Statement> entries(String brandParty, List<StoredPartRecord> records) {
+    private static List<Statement> entries(
+            String brandParty, List<StoredPartRecord> records, Set<StoredPartRecord> boxed) {
         List<Statement> entries = new ArrayList<>(PartCommissioner.entries(
                 brandParty,
                 records.stream()
                         .map(one -> new PartCommissioner.Piece(
-                                one.ref(), one.first(), one.last(), one.commitment(), !SupplierSheetBoxes.getsBox(one)))
+                                one.ref(), one.first(), one.last(), one.commitment(), !boxed.contains(one)))
                         .toList(),
                 EventDetails.none()));
         records.stream()
-                .filter(SupplierSheetBoxes::getsBox)
+                .filter(boxed::contains)
                 .forEach(box -> entries.addAll(SupplierSheetBoxes.delivery(box, brandParty)));
         return entries;
     }

@@ -11,6 +11,8 @@ import com.jitrace.app.web.testing.TestBrand;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
@@ -189,6 +191,73 @@ class GateLotsIT {
         assertThat(build(pack(25), Body.of("parts", List.of(sheet + "-002"))).faults())
                 .containsExactly("assembly.missing");
         build(pack(24), Body.of("parts", List.of(sheet + "-002"))).expect(202);
+    }
+
+    @Test
+    void aStricterPlanStopsALotThatHasTooManyFailuresForIt() {
+        plan(Body.of("sampleSize", 5).and("acceptanceNumber", 2)).expect(204);
+        enter("G1,30,12");
+        assertThat(measure("G1", BAD).getInt("toMeasure")).isEqualTo(4);
+
+        plan(Body.of("sampleSize", 5)).expect(204);
+
+        assertDecision(gate.scan("G1"), "QUARANTINE", "ON_HOLD", "OUT_OF_TOLERANCE");
+    }
+
+    @Test
+    void aPieceWithoutAnyValueNeitherPassesNorFails() {
+        plan(Body.of("sampleSize", 1)).expect(204);
+        enter("H1,30,12");
+
+        assertDecision(measure("H1", "-"), "QUARANTINE", "SAMPLE_IN_UNIT");
+
+        Body optional = Body.of("name", "wall")
+                .and("nominal", "12")
+                .and("lower", "-1")
+                .and("upper", "1")
+                .and("unit", "mm")
+                .and("required", false);
+        BRAND.admin
+                .post("parts/" + supplier.part(), Body.of("tracing", "LOT").and("characteristics", List.of(optional)))
+                .expect(200);
+        assertDecision(measure("H1", "n/a"), "QUARANTINE", "SAMPLE_IN_UNIT");
+        assertDecision(measure("H1", GOOD), "ACCEPT");
+    }
+
+    @Test
+    void aLotsNumberThatIsScannedIntoTheFieldOfAValueStopsNothing() {
+        plan(Body.of("sampleSize", 1)).expect(204);
+        enter("270106,30,12", "270107,30,12");
+
+        assertThat(Reply.rows(measure("270106", "270107"), "measure"))
+                .extracting(one -> one.getString("unreadable"))
+                .singleElement()
+                .asString()
+                .contains("number of a lot");
+
+        assertDecision(measure("270106", GOOD), "ACCEPT");
+        assertDecision(measure("270107", "270107 mm"), "QUARANTINE", "ON_HOLD", "OUT_OF_TOLERANCE");
+    }
+
+    @Test
+    void partsThatAreTracedByPieceGetALabelEachAndNoBox() throws IOException {
+        TestFoundry gears = TestFoundry.listed(BRAND, false, "PIECE");
+
+        String sheet = entered(gears.send("lot,quantity,wall", "J1,3,12"));
+
+        List<String> codes;
+        try (PDDocument labels = Loader.loadPDF(BRAND.clerk
+                .get("supplier-sheets/" + sheet + "/labels")
+                .expect(200)
+                .bytes())) {
+            codes = Pattern.compile("\\w{20}")
+                    .matcher(new PDFTextStripper().getText(labels))
+                    .results()
+                    .map(MatchResult::group)
+                    .toList();
+        }
+        assertThat(codes).hasSize(3);
+        assertDecision(TestGate.open(BRAND, gears.part()).scan(codes.getLast()), "ACCEPT");
     }
 
     private Reply plan(Body plan) {
