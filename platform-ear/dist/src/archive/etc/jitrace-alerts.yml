@@ -57,6 +57,14 @@ groups:
         annotations:
           summary: No block becomes final. See the page Network.
           runbook_url: '{{ or $externalLabels.jitrace_manual "/opt/jitrace" }}/docs/operate/monitoring.md#jitracechainstandsstill'
+      # The metric has waited 80 seconds already. All web nodes together raise one alert.
+      - alert: JiTraceValidatorMissing
+        expr: min by (job) (jitrace_chain_missing_validators) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: Validators do not sign ({{ $value }}). The page Network names them.
+          runbook_url: '{{ or $externalLabels.jitrace_manual "/opt/jitrace" }}/docs/operate/monitoring.md#jitracevalidatormissing'
       - alert: JiTraceLeaderShunned
         expr: jitrace_chain_shunned_leaders > 0
         labels:

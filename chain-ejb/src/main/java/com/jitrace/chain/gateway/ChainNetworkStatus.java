@@ -70,6 +70,7 @@ public record ChainNetworkStatus(
      * @param heard whether a message from it arrived recently; always true for this node itself
      * @param heardMillis since its last message; empty if there was none since this node's start, or if it is this node
      * @param height the height that it states, which may be false
+     * @param signedTime of the newest block on which this node has verified its signature, UTC; empty if there was none since this node's start
      */
     public record Validator(
             String name,
@@ -77,7 +78,9 @@ public record ChainNetworkStatus(
             boolean self,
             boolean heard,
             Optional<Long> heardMillis,
-            Optional<Long> height) {}
+            Optional<Long> height,
+            SigningState signing,
+            Optional<Long> signedTime) {}
 
     /** @param height the height that it states, which may be false */
     public record Follower(String name, long height) {}

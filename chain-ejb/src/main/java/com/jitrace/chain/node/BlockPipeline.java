@@ -57,6 +57,7 @@ final class BlockPipeline implements AutoCloseable {
 
     private final LeaderBlockCrossCheck comparison;
     private final VoteTracker votes = new VoteTracker();
+    private final RecentSignatures signatures = new RecentSignatures();
     private volatile Optional<Pending> pending = Optional.empty();
     private volatile Optional<String> haltReason = Optional.empty();
 
@@ -90,6 +91,13 @@ final class BlockPipeline implements AutoCloseable {
         try {
             certified.recover().or(certified::closed).or(this::unfitAlone).ifPresent(this::halt);
             shown = tip();
+            if (haltReason.isEmpty()) {
+                signatures.watch(setInForce(), clock.millis());
+                certified
+                        .lastCertificate()
+                        .flatMap(CheckpointCertificate::parse)
+                        .ifPresent(this::noteSigners);
+            }
             if (haltReason.isEmpty() && blocks.height() > tip().height()) {
                 finishTail();
             }
@@ -176,6 +184,7 @@ final class BlockPipeline implements AutoCloseable {
         marking.write(SigningWatermark.of(certified.era(), block.header().height(), text));
         Vote vote = new Vote(text, identity.vote(text, setInForce()));
         votes.cast(setInForce(), vote);
+        signatures.voted(identity.name(), vote);
         pending = Optional.of(new Pending(block, body, vote));
         // Sent before it is counted: a certified block has no vote to send any more, and others may need this one.
         watcher.moved();
@@ -191,6 +200,7 @@ final class BlockPipeline implements AutoCloseable {
             return;
         }
         votes.hear(setInForce(), sender, vote).ifPresent(watcher::lied);
+        signatures.voted(sender, vote);
 
         try {
             count();
@@ -214,6 +224,7 @@ final class BlockPipeline implements AutoCloseable {
     /** Makes a written block the tip. The caller holds the lock. */
     void settle(ExecutedBlock block, CheckpointCertificate certificate) throws IOException {
         certified.settle(block, certificate);
+        noteSigners(certificate);
         comparison.release();
         pending = Optional.empty();
         if (alone) {
@@ -223,6 +234,16 @@ final class BlockPipeline implements AutoCloseable {
         watcher.certified(block);
         notifyAll();
         takeAdopted();
+    }
+
+    private void noteSigners(CheckpointCertificate ofTip) {
+        long now = clock.millis();
+        signatures.certified(ofTip, tip().time(), now);
+        signatures.watch(setInForce(), now);
+    }
+
+    RecentSignatures signatures() {
+        return signatures;
     }
 
     /** Why the next block could not include this batch; empty if it could. */

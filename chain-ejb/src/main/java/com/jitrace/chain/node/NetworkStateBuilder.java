@@ -100,7 +100,14 @@ final class NetworkStateBuilder {
                 .map(v -> parts.identity().in(set)
                                 && v.name().equals(parts.identity().name())
                         ? new ChainNetworkStatus.Validator(
-                                v.name(), v.keyHash(), true, true, Optional.empty(), Optional.of(tip.height()))
+                                v.name(),
+                                v.keyHash(),
+                                true,
+                                true,
+                                Optional.empty(),
+                                Optional.of(tip.height()),
+                                chain.signatures().state(v, now),
+                                chain.signatures().signedTime(v.name()))
                         : other(v, Optional.ofNullable(heard.get(v.name())), now))
                 .toList();
     }
@@ -115,7 +122,7 @@ final class NetworkStateBuilder {
                 .toList();
     }
 
-    private static ChainNetworkStatus.Validator other(VerificationKey vkey, Optional<PeerStates.Heard> last, long now) {
+    private ChainNetworkStatus.Validator other(VerificationKey vkey, Optional<PeerStates.Heard> last, long now) {
         Optional<Long> ago = last.map(h -> Math.max(0, now - h.at()));
         return new ChainNetworkStatus.Validator(
                 vkey.name(),
@@ -124,7 +131,9 @@ final class NetworkStateBuilder {
                 ago.filter(a -> a <= PeerStates.SILENCE_MILLIS_MAX).isPresent(),
                 ago,
                 // A peer may send any number; do not pass on what cannot be a height.
-                last.map(h -> h.standing().height()).filter(h -> h >= 0 && h <= ChainLimits.NUMBER_MAX));
+                last.map(h -> h.standing().height()).filter(h -> h >= 0 && h <= ChainLimits.NUMBER_MAX),
+                chain.signatures().state(vkey, now),
+                chain.signatures().signedTime(vkey.name()));
     }
 
     private Optional<ChainNetworkStatus.Disk> disk() {

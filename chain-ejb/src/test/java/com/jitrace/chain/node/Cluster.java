@@ -35,6 +35,9 @@ abstract class Cluster {
 
     final List<Member> members = new ArrayList<>();
     final Set<String> cut = new HashSet<>();
+    /** They follow the chain by its certificates, but get no proposal to vote on. */
+    final Set<String> withoutOrdering = new HashSet<>();
+
     final Set<String> upgraded = new HashSet<>();
     final List<byte[]> order = new ArrayList<>();
     private final List<Long> terms = new ArrayList<>();
@@ -83,6 +86,7 @@ abstract class Cluster {
         void apply() {
             while (node.isPresent()
                     && !cut.contains(name)
+                    && !withoutOrdering.contains(name)
                     && applied < order.size()
                     && consumer.ordered(terms.get(applied), order.get(applied)) == Taking.DONE) {
                 applied++;

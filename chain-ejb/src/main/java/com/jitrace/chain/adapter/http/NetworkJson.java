@@ -5,6 +5,7 @@ import com.jitrace.chain.entry.ChainLimits;
 import com.jitrace.chain.entry.Json;
 import com.jitrace.chain.gateway.ChainNetworkStatus;
 import com.jitrace.chain.gateway.ChainStandstill;
+import java.util.Locale;
 
 /** The JSON of {@code /chain/network}; unknown values are left out. */
 final class NetworkJson {
@@ -81,6 +82,8 @@ final class NetworkJson {
                 .with("keyHash", validator.keyHash())
                 .with("name", validator.name())
                 .with("self", new Json.Flag(validator.self()))
+                .with("signing", validator.signing().name().toLowerCase(Locale.ROOT))
+                .withWhole("signedTime", validator.signedTime())
                 .withWhole("heardMillis", validator.heardMillis())
                 .withWhole("height", validator.height());
     }

@@ -66,6 +66,7 @@ final class DoctorCommand {
         boolean databases = check(say, "database", this::database);
         databases &= furtherServers(say);
         well &= check(say, "chain", this::chain);
+        well &= health.map(asked -> validators(asked, say)).orElse(true);
         report(say, "NOTE", "diversion", settings.web().places()::requireSource);
         // a frozen server would hold up the count for ten minutes
         if (databases) {
@@ -248,6 +249,12 @@ final class DoctorCommand {
         return installation.hasChain()
                 ? "exists in " + home.resolve("chain")
                 : "will be called " + settings.application().governance().origin() + " for good";
+    }
+
+    private static boolean validators(InstallationHealthChecks asked, Consumer<String> say) {
+        return asked.validators()
+                .map(count -> check(say, "validators", () -> asked.checkValidators(count)))
+                .orElse(true);
     }
 
     private String packs() {

@@ -74,6 +74,18 @@ final class InstallationHealthChecks {
         });
     }
 
+    /** Empty while the service cannot count them, because it starts or its database fails. */
+    Optional<String> validators() {
+        return faultOf("validators");
+    }
+
+    String checkValidators(String count) {
+        if (faultOf("validatorsMissing").isPresent()) {
+            throw fault(count, "jitracevalidatormissing");
+        }
+        return count;
+    }
+
     /** The text of this entry of the answer, unless it is "ok". */
     private Optional<String> faultOf(String entry) {
         Pattern text = Pattern.compile("\"" + entry + "\"\\s*:\\s*\"((?:[^\"\\\\]|\\\\.)*+)\"");

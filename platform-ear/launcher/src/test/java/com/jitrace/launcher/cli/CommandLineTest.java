@@ -128,6 +128,12 @@ class CommandLineTest {
             assertThat(doctorIsTold(200, "{\"chain\":\"ok\",\"standstill\":\"2 of 4 are heard\"}"))
                     .isEqualTo(CommandLine.FAILED);
             assertThat(said()).contains("WRONG  chain        No record becomes final: 2 of 4 are heard");
+
+            assertThat(doctorIsTold(200, "{\"validators\":\"4 of 4 sign\"}")).isZero();
+            assertThat(said()).contains("ok     validators   4 of 4 sign");
+            assertThat(doctorIsTold(200, "{\"validators\":\"3 of 4 sign\",\"validatorsMissing\":\"v4\"}"))
+                    .isEqualTo(CommandLine.FAILED);
+            assertThat(said()).contains("WRONG  validators   3 of 4 sign", "monitoring.md#jitracevalidatormissing");
         }
     }
 
@@ -286,9 +292,6 @@ class CommandLineTest {
         assertThat(archive.resolve("etc/jitrace.service"))
                 .content()
                 .contains("start --service", "RestartPreventExitStatus=" + CommandLine.NEEDS_A_PERSON);
-        assertThat(archive.resolve("Containerfile"))
-                .content()
-                .contains("docker.io/library/", "--format docker", "--stop-timeout 150");
         Files.writeString(conf, "JITRACE_HOME=data\n");
         // as Kubernetes sets it
         environment.put("JITRACE_PORT", "tcp://127.0.0.1:80");

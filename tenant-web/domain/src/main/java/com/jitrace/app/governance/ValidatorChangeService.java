@@ -8,13 +8,14 @@ import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.ValidatorChangeStatement;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.ChainNetworkStatus;
+import com.jitrace.chain.gateway.ValidatorCount;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Proposes to add a validator or to remove one. It refuses changes after which too few validators would be heard to certify a block: the network would
+ * Proposes to add a validator or to remove one. It refuses changes after which too few validators would be left to certify a block: the network would
  * stand still, and a standstill is settled by hand.
  */
 @ApplicationScoped
@@ -53,7 +54,12 @@ public class ValidatorChangeService {
         if (!follows(network, name)) {
             return new ProposalService.NotTaken("network.not-following");
         }
-        return propose(network, "+ " + name, Optional.of(key.get().text()), Optional.empty(), heard(network) + 1);
+        return propose(
+                network,
+                "+ " + name,
+                Optional.of(key.get().text()),
+                Optional.empty(),
+                signers(network).size() + 1);
     }
 
     /** Whether the node of this name has caught up. Behind a balancer the operator may be on that node itself. */
@@ -81,7 +87,8 @@ public class ValidatorChangeService {
         if (network.validators().size() == 1) {
             return new ProposalService.NotTaken("network.only-one");
         }
-        int left = heard(network) - (leaving.get().heard() ? 1 : 0);
+        int left = (int)
+                signers(network).stream().filter(signer -> !signer.equals(name)).count();
         return propose(network, REMOVAL + name, Optional.empty(), Optional.of(name), left);
     }
 
@@ -91,11 +98,11 @@ public class ValidatorChangeService {
                 && proposal.about().startsWith(REMOVAL);
     }
 
-    /** @param heard the validators that will be heard after the change, as far as this node knows */
+    /** @param signers the validators that will sign after the change, as far as this node knows */
     private ProposalService.Outcome propose(
-            ChainNetworkStatus network, String about, Optional<String> add, Optional<String> remove, int heard) {
+            ChainNetworkStatus network, String about, Optional<String> add, Optional<String> remove, int signers) {
         int size = network.validators().size() + (add.isPresent() ? 1 : -1);
-        if (heard < quorum(size)) {
+        if (signers < quorum(size)) {
             return new ProposalService.NotTaken("network.too-few");
         }
         if (proposalService.all().stream().anyMatch(ValidatorChangeService::isOpenChange)) {
@@ -114,10 +121,14 @@ public class ValidatorChangeService {
                 && proposal.state() == GovernanceProposal.State.OPEN;
     }
 
-    private static int heard(ChainNetworkStatus network) {
-        return (int) network.validators().stream()
+    /** Those that the next block can rely on. One that has just died still has a recent signature, and a halted one is still heard. */
+    static List<String> signers(ChainNetworkStatus network) {
+        List<String> missing = ValidatorCount.of(network).missing();
+        return network.validators().stream()
                 .filter(ChainNetworkStatus.Validator::heard)
-                .count();
+                .map(ChainNetworkStatus.Validator::name)
+                .filter(name -> !missing.contains(name))
+                .toList();
     }
 
     private static int quorum(int size) {

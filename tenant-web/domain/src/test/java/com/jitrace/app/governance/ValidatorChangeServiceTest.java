@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.FollowerView;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.ValidatorView;
 import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.signing.SecretKey;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,12 @@ class ValidatorChangeServiceTest {
                 .isFalse();
         assertThat(ValidatorChangeService.follows(FollowerView.of(500, 500, true), "v3"))
                 .isFalse();
+    }
+
+    @Test
+    void aValidatorThatAnswersButDoesNotSignIsNotReliedOn() {
+        assertThat(ValidatorChangeService.signers(ValidatorView.missing(0, "v3")))
+                .containsExactly("v1", "v2", "v4");
     }
 
     private String add(String key) {

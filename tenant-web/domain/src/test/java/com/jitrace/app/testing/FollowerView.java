@@ -1,6 +1,7 @@
 package com.jitrace.app.testing;
 
 import com.jitrace.chain.gateway.ChainNetworkStatus;
+import com.jitrace.chain.gateway.SigningState;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,8 +10,15 @@ public final class FollowerView {
     private FollowerView() {}
 
     public static ChainNetworkStatus of(long height, long validatorHeight, boolean heard) {
-        ChainNetworkStatus.Validator first =
-                new ChainNetworkStatus.Validator("v1", "", false, heard, Optional.of(1L), Optional.of(validatorHeight));
+        ChainNetworkStatus.Validator first = new ChainNetworkStatus.Validator(
+                "v1",
+                "",
+                false,
+                heard,
+                Optional.of(1L),
+                Optional.of(validatorHeight),
+                SigningState.UNKNOWN,
+                Optional.empty());
         return new ChainNetworkStatus(
                 "",
                 0,

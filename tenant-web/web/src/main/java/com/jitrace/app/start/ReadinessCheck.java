@@ -8,6 +8,7 @@ import com.jitrace.app.sync.projection.CatchUpState;
 import com.jitrace.app.web.monitoring.HealthResponses;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.ChainHead;
+import com.jitrace.chain.gateway.ValidatorCount;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -86,6 +87,11 @@ public class ReadinessCheck implements HealthCheck {
         lack.ifPresent(why -> answer.withData("blocks", why));
         // the node stays ready, because reading still works
         chain.standstill().ifPresent(why -> answer.withData("standstill", why.sentence()));
+        ValidatorCount count = ValidatorCount.of(chain.network());
+        answer.withData("validators", count.sentence());
+        if (!count.missing().isEmpty()) {
+            answer.withData("validatorsMissing", String.join(", ", count.missing()));
+        }
         return answer.status(opened.equals("ok") && head.haltReason().isEmpty() && lack.isEmpty())
                 .build();
     }

@@ -25,6 +25,8 @@ public enum WorkKind {
     WARNINGS(1, 1, Duration.ZERO),
     /** Tells the other web nodes that this one lives. */
     HEARTBEAT(1, 1, Duration.ZERO),
+    /** Tells operators of validators that do not sign. */
+    VALIDATORS(1, 1, Duration.ZERO),
     /** Finds the organisations whose chores are due. */
     SCHEDULE(1, 1, Duration.ZERO);
 
@@ -77,7 +79,7 @@ public enum WorkKind {
 
     /** Whether it is done for the whole installation every few seconds, without being woken. */
     boolean isPeriodic() {
-        return this == MAIL || this == ACCOUNTS || this == WARNINGS || this == SCHEDULE || this == HEARTBEAT;
+        return this == MAIL || this == ACCOUNTS || this == WARNINGS || this == VALIDATORS || this == SCHEDULE || this == HEARTBEAT;
     }
 
     /** The pause between two turns of periodic work. */

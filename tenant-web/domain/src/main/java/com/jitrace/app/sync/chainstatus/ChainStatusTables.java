@@ -5,12 +5,13 @@ import com.jitrace.app.organisation.schema.TableOwner;
 import jakarta.enterprise.context.Dependent;
 import java.util.List;
 
-/** Declares the table that this package owns. */
+/** Declares the tables that this package owns. */
 @Dependent
 class ChainStatusTables implements TableOwner {
 
     @Override
     public List<DatabaseTable> tables() {
-        return List.of(DatabaseTable.ofControlDatabase("first_rules"));
+        return List.of(
+                DatabaseTable.ofControlDatabase("first_rules"), DatabaseTable.ofControlDatabase("validator_alert"));
     }
 }

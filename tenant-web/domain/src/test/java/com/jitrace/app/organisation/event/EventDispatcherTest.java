@@ -142,6 +142,7 @@ public class EventDispatcherTest {
                         "approval-notifications",
                         "case-notifications",
                         "customer-notifications",
+                        "validator-notifications",
                         "despatch-notifications",
                         "dispute-notifications",
                         "job-notifications",

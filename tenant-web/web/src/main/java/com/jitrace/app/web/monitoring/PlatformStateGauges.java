@@ -7,6 +7,7 @@ import com.jitrace.app.sync.outbox.OutboxSender;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.ChainNetworkStatus;
+import com.jitrace.chain.gateway.ValidatorCount;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -14,6 +15,7 @@ import jakarta.inject.Inject;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 
 /** What the platform is at, read at each question. */
 @ApplicationScoped
@@ -55,6 +57,7 @@ class PlatformStateGauges implements MetricSource {
                 "jitrace_chain_standstill",
                 "1 while no block can become final",
                 state -> Optional.of(state.standstill().isPresent() ? 1.0 : 0.0));
+        registerValidators(registry);
         network(
                 registry,
                 "jitrace_chain_shunned_leaders",
@@ -103,6 +106,33 @@ class PlatformStateGauges implements MetricSource {
                 "Batches that wait for another organisation's database",
                 outbox::parkedBatches);
         number(registry, "jitrace_database_connections", "Database connections in use", TenantConnectionProvider::lent);
+    }
+
+    private void registerValidators(PrometheusRegistry registry) {
+        validators(registry, "jitrace_chain_validators", "Validators in the set", ValidatorCount::validators);
+        validators(registry, "jitrace_chain_quorum", "Signatures that a block needs", ValidatorCount::quorum);
+        validators(
+                registry,
+                "jitrace_chain_signing_validators",
+                "Validators that have signed a recent block",
+                ValidatorCount::signing);
+        validators(
+                registry,
+                "jitrace_chain_missing_validators",
+                "Validators that have signed no recent block",
+                count -> count.missing().size());
+    }
+
+    /** Absent until the count is known, so that a node that has just started neither raises an alert nor ends one. */
+    private void validators(
+            PrometheusRegistry registry, String name, String help, ToDoubleFunction<ValidatorCount> value) {
+        network(
+                registry,
+                name,
+                help,
+                state -> Optional.of(ValidatorCount.of(state))
+                        .filter(ValidatorCount::isKnown)
+                        .map(value::applyAsDouble));
     }
 
     private void network(

@@ -11,7 +11,9 @@ import com.jitrace.app.restore.BackupState;
 import com.jitrace.app.sync.outbox.OutboxSender;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.ValidatorView;
 import com.jitrace.chain.gateway.ChainGateway;
+import com.jitrace.chain.gateway.ChainNetworkStatus;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
@@ -77,6 +79,27 @@ class AlertRulesTest {
         GaugeSnapshot age = (GaugeSnapshot)
                 registry.scrape("jitrace_backup_age_seconds"::equals).get(0);
         assertThat(age.getDataPoints().getFirst().getValue()).isEqualTo(90);
+    }
+
+    @Test
+    void missingValidatorsAreCountedOnceTheyAreKnown() {
+        assertThat(missingValidators(ValidatorView.missing(0))).containsExactly(0.0);
+        assertThat(missingValidators(ValidatorView.missing(0, "v4"))).containsExactly(1.0);
+        assertThat(missingValidators(ValidatorView.unsureOf(0, "v4"))).isEmpty();
+    }
+
+    private static List<Double> missingValidators(ChainNetworkStatus view) {
+        PrometheusRegistry registry = new PrometheusRegistry();
+        new PlatformStateGauges(
+                        ValidatorView.node(view),
+                        APPLICATION.the(Projector.class),
+                        APPLICATION.the(WorkRunner.class),
+                        APPLICATION.the(OutboxSender.class))
+                .register(registry);
+        return registry.scrape("jitrace_chain_missing_validators"::equals).stream()
+                .flatMap(metric -> ((GaugeSnapshot) metric).getDataPoints().stream())
+                .map(GaugeSnapshot.GaugeDataPointSnapshot::getValue)
+                .toList();
     }
 
     @Test

@@ -6,6 +6,7 @@ import com.jitrace.app.governance.ValidatorChangeService;
 import com.jitrace.app.sync.chainstatus.NetworkStatusService;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.chain.gateway.ChainNetworkStatus;
+import com.jitrace.chain.gateway.SigningState;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -43,7 +44,7 @@ public class ValidatorNetworkPage {
 
     public record Fact(String id, String label, String value) {}
 
-    public record Validator(String name, String keyHash, boolean heard, String state, String last, String height) {}
+    public record Validator(String name, String keyHash, boolean well, String state, String last, String height) {}
 
     /** The state of the network, read once for the whole page. */
     private ChainNetworkStatus state() {
@@ -122,12 +123,20 @@ public class ValidatorNetworkPage {
                 .map(v -> new Validator(
                         v.name(),
                         v.keyHash(),
-                        v.heard(),
-                        consolePageContext.say(
-                                v.self() ? "network.this" : v.heard() ? "network.heard" : "network.silent"),
+                        v.heard() && v.signing() != SigningState.MISSING,
+                        consolePageContext.say(stateKey(v)),
                         span(v.heardMillis()),
                         v.height().map(String::valueOf).orElse(NOTHING)))
                 .toList();
+    }
+
+    private static String stateKey(ChainNetworkStatus.Validator validator) {
+        if (!validator.heard()) {
+            return "network.silent";
+        } else if (validator.signing() == SigningState.MISSING) {
+            return "network.not-signing";
+        }
+        return validator.self() ? "network.this" : "network.heard";
     }
 
     /** Nodes that follow the chain and could become validators. */
