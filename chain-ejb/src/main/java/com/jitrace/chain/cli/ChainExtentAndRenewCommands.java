@@ -3,6 +3,7 @@ package com.jitrace.chain.cli;
 import com.jitrace.chain.entry.MalformedStatementException;
 import com.jitrace.chain.wiring.ChainCopyExtent;
 import com.jitrace.chain.wiring.ChainRestorer;
+import com.jitrace.chain.wiring.ShellCommands;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.NoSuchFileException;
@@ -28,7 +29,7 @@ final class ChainExtentAndRenewCommands {
                 ChainCopyExtent.lines(Path.of(words.get(1)), Long.parseLong(words.get(2)))
                         .forEach(out::println);
             } else if (command.equals("renew") && words.size() == 2) {
-                tell(ChainRestorer.renew(Path.of(words.get(1))), Path.of(words.get(1)), out);
+                tell(ChainRestorer.renew(Path.of(words.get(1))), out);
             } else if ((command.equals("since") || command.equals("adopt"))
                     && words.size() == 4
                     && words.get(1).matches("[0-9]{1,15}")) {
@@ -50,13 +51,18 @@ final class ChainExtentAndRenewCommands {
         return OptionalInt.of(REFUSED);
     }
 
-    private static void tell(ChainRestorer.Renewed renewed, Path home, PrintStream out) {
+    private static void tell(ChainRestorer.Renewed renewed, PrintStream out) {
         out.println("the chain goes on at height " + renewed.height() + " in epoch " + renewed.epoch()
                 + ", with new keys of its validators");
         if (renewed.missing() > 0) {
-            out.println("it waits for " + renewed.missing() + " more of the operators. They sign " + renewed.document()
-                    + ": chain.jar approve <document> <seed file> <operator>, then chain.jar install <document> "
-                    + home + ", and the same for each folder in " + home.resolve("validators"));
+            Path document = renewed.document();
+            Path signed = Path.of(document + ".signed");
+            out.println("it waits for " + renewed.missing()
+                    + " more of the operators. Each sets SEED_FILE and OPERATOR (such as op1), and signs:");
+            out.println("  " + ShellCommands.chainJar("approve", document) + " \"$SEED_FILE\" \"$OPERATOR\" > "
+                    + ShellCommands.words(signed) + " && " + ShellCommands.words("mv", signed, document));
+            out.println("When enough have signed, install the document:");
+            renewed.homes().forEach(home -> out.println("  " + ShellCommands.chainJar("install", document, home)));
         }
     }
 }

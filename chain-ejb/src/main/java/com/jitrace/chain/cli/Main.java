@@ -7,6 +7,7 @@ import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.wiring.ChainNode;
 import com.jitrace.chain.wiring.NetworkFolderCreator;
 import com.jitrace.chain.wiring.NodeSettings;
+import com.jitrace.chain.wiring.UnusableChainFolderException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +22,10 @@ import java.util.stream.IntStream;
  */
 public final class Main {
     private static final int USAGE = 64;
+
+    /** EX_CONFIG of sysexits.h: a supervisor must not start the node again. */
+    private static final int NEEDS_A_PERSON = 78;
+
     private static final String POOL_THREADS = "java.util.concurrent.ForkJoinPool.common.parallelism";
 
     private Main() {}
@@ -83,6 +88,7 @@ public final class Main {
         System.err.println("         exit code 0 sound, 1 corrupt, 2 fork evidence, 3 not readable");
         System.err.println("         --resume keeps in a folder what was verified; a later run goes on from there");
         System.err.println("       chain.jar node [port on 127.0.0.1]     (data in JITRACE_HOME, default work/)");
+        System.err.println("         exit code 78: its folder needs a person, so a restart does not help");
         System.err.println(
                 "       chain.jar network <folder> <4 to 7>    (makes the folders of validators on this machine, for trying)");
         System.err.println(
@@ -146,7 +152,14 @@ public final class Main {
             System.setProperty(POOL_THREADS, "2");
         }
         ChainReadAccess access = NodeSettings.readAccess(System.getProperties(), System.getenv());
-        ChainNode opened = ChainNode.open(NodeSettings.read(System.getProperties(), System.getenv()));
+        ChainNode opened;
+        try {
+            opened = ChainNode.open(NodeSettings.read(System.getProperties(), System.getenv()));
+        } catch (UnusableChainFolderException e) {
+            System.err.println("refused: " + e.getMessage());
+            System.exit(NEEDS_A_PERSON);
+            return;
+        }
         StandaloneHttpServer server = new StandaloneHttpServer(new ChainHttpApi(opened.node(), access), port);
         CountDownLatch stopped = new CountDownLatch(1);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {

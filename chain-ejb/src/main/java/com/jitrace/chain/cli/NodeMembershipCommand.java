@@ -3,6 +3,7 @@ package com.jitrace.chain.cli;
 import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.entry.MalformedStatementException;
 import com.jitrace.chain.wiring.MemberFolderCreator;
+import com.jitrace.chain.wiring.ShellCommands;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.NoSuchFileException;
@@ -49,7 +50,7 @@ final class NodeMembershipCommand {
         if (command.equals("join") && words.size() == 3) {
             MemberFolderCreator.Joined joined = MemberFolderCreator.join(Path.of(words.get(1)), Path.of(words.get(2)));
             out.println("key for the operators: " + joined.vkey().text());
-            out.println("for every other node: chain.jar peer <its home> "
+            out.println("for every other node: " + ShellCommands.chainJar("peer") + " <its home> "
                     + joined.vkey().name() + " " + joined.order() + " " + joined.peer()
                     + joined.certificate().map(c -> " 127.0.0.1 " + c).orElse(""));
         } else if (command.equals("peer") && words.size() >= 5 && words.size() <= 7) {

@@ -46,15 +46,16 @@ public record ChainFolder(Path path) {
         try {
             return Files.exists(file) ? Integer.parseInt(Files.readString(file).strip()) : 1;
         } catch (NumberFormatException e) {
-            throw new IOException(file + " is damaged: it must hold the number of the format", e);
+            throw new UnusableChainFolderException(file + " is damaged: it must hold the number of the format", e);
         }
     }
 
     /** Locks the chain until the channel is closed: only one process may open it at a time. The files of a newer version are refused. */
     FileChannel lock() throws IOException {
         if (format() > NodeFormat.VERSION) {
-            throw new IOException("the chain in " + path + " was written by a newer version of JiTrace:"
-                    + " run that version, or restore the backup from before the upgrade");
+            throw new UnusableChainFolderException(
+                    "the chain in " + path + " was written by a newer version of JiTrace:"
+                            + " run that version, or restore the backup from before the upgrade");
         }
         Path file = path.resolve("lock");
         FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);

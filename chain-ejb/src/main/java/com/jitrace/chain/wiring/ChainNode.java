@@ -8,6 +8,7 @@ import com.jitrace.chain.adapter.segment.SegmentBlockStore;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.checkpoint.VerificationKey;
+import com.jitrace.chain.entry.MalformedStatementException;
 import com.jitrace.chain.epoch.EpochDocuments;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.node.NodeIdentity;
@@ -64,16 +65,41 @@ public final class ChainNode implements AutoCloseable {
         }
     }
 
+    /** The small files that say who this node is, and in which chain. */
+    private record Membership(
+            Genesis genesis,
+            EpochDocuments epochs,
+            NodeIdentity identity,
+            Optional<ChainNodeAddresses> network,
+            Optional<MutualTls> tls) {}
+
+    private static Membership membership(NodeSettings settings, Path folder) throws IOException {
+        ChainFolder own = new ChainFolder(folder);
+        try {
+            Genesis genesis = genesis(settings, own);
+            own.markFormat();
+            EpochDocuments epochs = own.epochs(genesis);
+            NodeIdentity identity = own.identity(genesis, epochs);
+            Optional<ChainNodeAddresses> network =
+                    ChainNodeAddresses.exists(folder) ? Optional.of(ChainNodeAddresses.read(folder)) : Optional.empty();
+            return new Membership(genesis, epochs, identity, network, tls(own, network));
+        } catch (UnusableChainFolderException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new UnusableChainFolderException(String.valueOf(e.getMessage()), e);
+        } catch (MalformedStatementException e) {
+            throw new UnusableChainFolderException("a file in " + folder + " is damaged: " + e.getMessage(), e);
+        }
+    }
+
     private static ChainNode start(NodeSettings settings, Path folder, FileChannel lock, InstantSource clock)
             throws IOException {
-        ChainFolder own = new ChainFolder(folder);
-        Genesis genesis = genesis(settings, folder, own.voteKey());
-        own.markFormat();
-        EpochDocuments epochs = own.epochs(genesis);
-        NodeIdentity identity = own.identity(genesis, epochs);
-        Optional<ChainNodeAddresses> network =
-                ChainNodeAddresses.exists(folder) ? Optional.of(ChainNodeAddresses.read(folder)) : Optional.empty();
-        Optional<MutualTls> tls = tls(own, network);
+        Membership membership = membership(settings, folder);
+        Genesis genesis = membership.genesis();
+        EpochDocuments epochs = membership.epochs();
+        NodeIdentity identity = membership.identity();
+        Optional<ChainNodeAddresses> network = membership.network();
+        Optional<MutualTls> tls = membership.tls();
         // before Raft, whose threads would keep a process alive that cannot open its files
         SegmentBlockStore blocks =
                 SegmentBlockStore.open(folder, genesis.chainId()).expecting(settings.seen());
@@ -145,13 +171,14 @@ public final class ChainNode implements AutoCloseable {
                 : epochs.documents().get(count - 1).set().names();
     }
 
-    private static Genesis genesis(NodeSettings settings, Path folder, SecretKey voteKey) throws IOException {
+    private static Genesis genesis(NodeSettings settings, ChainFolder own) throws IOException {
+        Path folder = own.path();
         Path file = folder.resolve("genesis.json");
         if (Files.exists(file)) {
             return Genesis.parse(Files.readAllBytes(file));
         }
         if (!settings.create()) {
-            throw new IOException("no chain in " + folder + ", and creating one is not allowed");
+            throw new UnusableChainFolderException("no chain in " + folder + ", and creating one is not allowed");
         }
         List<Genesis.Operator> operators = new ArrayList<>();
         for (int i = 1; i <= settings.operators(); i++) {
@@ -163,7 +190,8 @@ public final class ChainNode implements AutoCloseable {
                 settings.origin(),
                 operators,
                 operators.size() / 2 + 1,
-                new ValidatorSet(List.of(new VerificationKey("v1." + settings.origin(), voteKey.publicKey()))));
+                new ValidatorSet(List.of(new VerificationKey(
+                        "v1." + settings.origin(), own.voteKey().publicKey()))));
         AtomicFileWriter.write(folder.resolve("genesis.json.next"), genesis.canonical(), file);
         return genesis;
     }

@@ -30,8 +30,9 @@ public final class ChainRestorer {
      * @param height of the first block of the new epoch
      * @param missing how many operators must still sign the document; 0 = it is installed, and the nodes can start
      * @param document the file of the epoch document
+     * @param homes the data folders of the nodes that need it
      */
-    public record Renewed(long epoch, long height, int missing, Path document) {}
+    public record Renewed(long epoch, long height, int missing, Path document, List<Path> homes) {}
 
     /** Other nodes may have blocks that the copy lacks. */
     public static final class OthersKnowMore extends IOException {
@@ -101,13 +102,15 @@ public final class ChainRestorer {
     }
 
     private String choices(List<String> others) {
+        Path former = home.resolve("former");
         List<String> lines = new ArrayList<>(List.of(
                 "If a quorum of validators goes on elsewhere, this node joins them again:",
-                "  mkdir " + home + "/former && mv " + home + "/chain " + home + "/former",
-                "  chain.jar join " + home + " " + home + "/former",
+                "  " + ShellCommands.words("mkdir", former) + " && "
+                        + ShellCommands.words("mv", home.resolve("chain"), former),
+                "  " + ShellCommands.chainJar("join", home, former),
                 "If the others only follow, as further web nodes do: stop them, remove their chain/, then"));
-        others.forEach(name -> lines.add("  chain.jar forget " + home + " " + name));
-        lines.add("  chain.jar renew " + home);
+        others.forEach(name -> lines.add("  " + ShellCommands.chainJar("forget", home, name)));
+        lines.add("  " + ShellCommands.chainJar("renew", home));
         return String.join("\n", lines);
     }
 
@@ -223,6 +226,6 @@ public final class ChainRestorer {
                 }
             }
         }
-        return new Renewed(document.epoch(), document.begin(), approved.missing(), file);
+        return new Renewed(document.epoch(), document.begin(), approved.missing(), file, List.copyOf(homes));
     }
 }

@@ -204,7 +204,7 @@ class CopyCommandsIT {
         Path home = folder.resolve("home");
         NetworkFolderCreator.create(List.of(home, folder.resolve("elsewhere")), "x.test/y", 1);
         assertThat(run("renew", home)).isEqualTo(2);
-        assertThat(refusal).contains("v2.x.test/y", "may have newer blocks", "chain.jar forget");
+        assertThat(refusal).contains("v2.x.test/y", "may have newer blocks", " forget " + home);
         assertThat(home.resolve("chain/epochs")).doesNotExist();
     }
 

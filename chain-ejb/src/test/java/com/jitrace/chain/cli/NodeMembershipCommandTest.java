@@ -62,11 +62,11 @@ class NodeMembershipCommandTest {
         done("join", home("v5").toString(), home("v1").toString());
         assertThat(said).contains("key for the operators: v5.test/net+");
         String line = said.lines()
-                .filter(one -> one.contains("chain.jar peer"))
+                .filter(one -> one.startsWith("for every other node"))
                 .findFirst()
                 .orElseThrow();
-        List<String> words =
-                new ArrayList<>(List.of(line.substring(line.indexOf("peer")).split(" ")));
+        List<String> words = new ArrayList<>(
+                List.of(line.substring(line.indexOf("peer <its")).split(" ")));
         words.removeIf(word -> word.equals("<its") || word.equals("home>"));
         words.add(1, home("v2").toString());
         assertThat(network("v2")).doesNotContain("v5.test/net");

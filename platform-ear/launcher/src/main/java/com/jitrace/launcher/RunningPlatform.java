@@ -94,7 +94,8 @@ public final class RunningPlatform implements AutoCloseable {
             database = db;
             say.accept("database is up at " + db.url());
             installed = InstalledDatabaseState.at(db);
-            installed.refuseOtherChain(db.url(), home.root());
+            installed.refuseOtherChain(
+                    db.url(), home.root(), settings.application().chainJar());
             furtherServers = AdditionalDatabaseServer.all(settings, home.tmp());
             furtherServers.forEach(this::prepareOrWarn);
             opened(new HousekeepingTask(home, new DatabaseServerList(DatabaseAdminAccess.to(db), furtherServers), say));

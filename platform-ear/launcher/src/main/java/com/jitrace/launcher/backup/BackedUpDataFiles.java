@@ -11,15 +11,15 @@ import java.util.stream.Stream;
 
 /**
  * The files of the data folder that belong into a backup. Left out are the database and the blocks, which are copied in their own way, and what
- * every start makes again. So are the folders of routes, which other systems change at any time.
+ * every start makes again. So are the folders of routes, which other systems change at any time, and chains that a recovery has put aside.
  */
 final class BackedUpDataFiles {
     static final String KEY = "keys/kek";
     static final String PREVIOUS_KEY = KEY + ".previous";
 
     private static final Pattern LEFT_OUT = Pattern.compile(
-            "(db|db\\.new|exchange|run|tmp|log|mariadb-[^/]*|restoring|.*\\.(next|new))"
-                    + "|keys/.*"
+            "(db|db\\.new|exchange|run|tmp|log|mariadb-[^/]*|restoring|former|.*\\.(next|new))"
+                    + "|keys/.*|validators/\\d+/chain\\.lost-\\d+"
                     + "|(validators/\\d+/)?chain/(segments|certificates|journal|state|native|ratis[^/]*|lock|watermark|replacement)");
 
     private final LauncherSettings settings;

@@ -1,5 +1,6 @@
 package com.jitrace.launcher.backup;
 
+import com.jitrace.launcher.process.ChildRefusal;
 import com.jitrace.launcher.settings.LauncherSettings;
 import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.IOException;
@@ -21,7 +22,7 @@ record ChainCommandRunner(LauncherSettings settings) {
         /** The lines of a command that must not refuse. */
         List<String> done() {
             if (code != 0) {
-                throw new StartFailedException("The chain: " + String.join(" ", lines));
+                throw new StartFailedException("The chain: " + String.join("\n", lines));
             }
             return lines;
         }
@@ -57,20 +58,12 @@ record ChainCommandRunner(LauncherSettings settings) {
             process.getOutputStream().close();
             String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             int code = process.waitFor();
-            return new Answer(code, code == 0 ? said.lines().toList() : List.of(reason(Files.readString(errors))));
+            return new Answer(code, code == 0 ? said.lines().toList() : ChildRefusal.lines(Files.readString(errors)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         } finally {
             Files.delete(errors);
         }
-    }
-
-    private static String reason(String errors) {
-        return errors.lines()
-                .filter(line -> line.startsWith("refused: "))
-                .map(line -> line.substring("refused: ".length()))
-                .findFirst()
-                .orElse(errors.strip());
     }
 }

@@ -8,6 +8,7 @@ import com.jitrace.launcher.database.InstalledDatabaseState;
 import com.jitrace.launcher.database.RunningDatabase;
 import com.jitrace.launcher.home.DataFolder;
 import com.jitrace.launcher.placement.DatabaseServerList;
+import com.jitrace.launcher.process.ShellCommands;
 import com.jitrace.launcher.settings.LauncherSettings;
 import com.jitrace.launcher.settings.LauncherSettings.DatabaseChoice.External;
 import com.jitrace.launcher.trouble.StartFailedException;
@@ -45,7 +46,9 @@ record MarkDataRestoredCommand(LauncherSettings settings, RestoreOptions options
             accessFileRestorer.restore(servers, mark, access);
             Files.deleteIfExists(settings.home().resolve(BackupRotation.BASIS_FILE));
             mark.tell(say);
-            mark.adopted().ifPresent(blocks -> say.accept("Before the start, run: chain.jar renew " + settings.home()));
+            mark.adopted()
+                    .ifPresent(blocks -> say.accept("Before the start, run:\n  "
+                            + ShellCommands.jar(settings.application().chainJar(), "renew", settings.home())));
         }
     }
 

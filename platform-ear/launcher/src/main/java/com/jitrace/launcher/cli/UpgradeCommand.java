@@ -1,6 +1,7 @@
 package com.jitrace.launcher.cli;
 
 import com.jitrace.launcher.home.RunningLauncher;
+import com.jitrace.launcher.process.ShellCommands;
 import com.jitrace.launcher.settings.BackupSchedule;
 import com.jitrace.launcher.settings.LauncherSettings;
 import com.jitrace.launcher.trouble.StartFailedException;
@@ -88,23 +89,26 @@ final class UpgradeCommand {
         Path root = installation.root();
         say.accept("Left to do on each web node and validator. Stop all of them before you start the first:");
         if (RunningLauncher.of(installation.settings().home()).isPresent()) {
-            say.accept("  systemctl stop jitrace     (or bin/jitrace stop)");
+            say.accept("  systemctl stop jitrace     # or bin/jitrace stop");
         }
         installation
                 .file()
                 .filter(file -> file.startsWith(root))
-                .ifPresent(file -> say.accept("  cp " + file + " " + next.resolve(root.relativize(file))));
+                .ifPresent(file ->
+                        say.accept("  " + ShellCommands.words("cp", file, next.resolve(root.relativize(file)))));
         Path home = installation.settings().home();
         if (home.startsWith(root)) {
-            say.accept("  mv " + home + " " + next.resolve(root.relativize(home)));
+            say.accept("  " + ShellCommands.words("mv", home, next.resolve(root.relativize(home))));
             installation
                     .settings()
                     .backups()
                     .map(BackupSchedule::folder)
                     .filter(folder -> folder.startsWith(root) && Files.exists(folder))
-                    .ifPresent(folder -> say.accept("  mv " + folder + " " + next.resolve(root.relativize(folder))));
+                    .ifPresent(folder -> say.accept(
+                            "  " + ShellCommands.words("mv", folder, next.resolve(root.relativize(folder)))));
         }
-        say.accept("  ln -sfn " + next + " /opt/jitrace && systemctl start jitrace     (the service, as root)");
-        say.accept("  " + next.resolve("bin/jitrace") + " start     (without a service)");
+        say.accept("  " + ShellCommands.words("ln", "-sfn", next, "/opt/jitrace")
+                + " && systemctl start jitrace     # the service, as root");
+        say.accept("  " + ShellCommands.words(next.resolve("bin/jitrace"), "start") + "     # without a service");
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.launcher.database;
 
+import com.jitrace.launcher.process.ShellCommands;
 import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -80,13 +81,13 @@ public record InstalledDatabaseState(List<String> databases, int organisations, 
     }
 
     /** Throws if the data folder has no chain, or another one than these databases: two chains would both claim the organisations' records. */
-    public void refuseOtherChain(String url, Path home) {
+    public void refuseOtherChain(String url, Path home, Path chainJar) {
         Optional<String> here = chainIn(home);
         if (here.isEmpty() && (organisations > 0 || chain.isPresent())) {
             throw new StartFailedException("The database at " + url + " has organisations already (" + organisations
                     + "), and the data folder " + home
                     + " has no chain. After a loss, restore a backup into an empty folder and an empty database."
-                    + " For a second web node, let the folder join first: chain.jar join " + home
+                    + " For a second web node, let the folder join first: " + ShellCommands.jar(chainJar, "join", home)
                     + " <home of the first node>");
         }
         if (here.isPresent() && chain.isPresent() && !here.equals(chain)) {

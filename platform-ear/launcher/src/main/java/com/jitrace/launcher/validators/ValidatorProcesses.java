@@ -2,6 +2,7 @@ package com.jitrace.launcher.validators;
 
 import com.jitrace.launcher.home.DataFolder;
 import com.jitrace.launcher.process.ChildProcess;
+import com.jitrace.launcher.process.ChildRefusal;
 import com.jitrace.launcher.settings.LauncherSettings.Application;
 import com.jitrace.launcher.trouble.StartFailedException;
 import java.nio.file.Files;
@@ -16,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * All validators except the first, which runs inside the application. Each is a process of {@code chain.jar}. A process that ends is restarted;
+ * All validators except the first, which runs inside the application. Each is a process of {@code chain.jar}. A process that ends is restarted, unless it needs a person;
  * meanwhile the chain goes on as long as a quorum is running.
  */
 public final class ValidatorProcesses implements AutoCloseable {
@@ -96,7 +97,7 @@ public final class ValidatorProcesses implements AutoCloseable {
         if (code.isEmpty() || code.getAsInt() != 0) {
             throw new StartFailedException("A chain with " + application.validators()
                     + " validators could not be made: "
-                    + making.logTail().lines().reduce((first, last) -> last).orElse("no reason given") + " (log: "
+                    + String.join("\n", ChildRefusal.lines(making.logTail())) + " (log: "
                     + making.logFile() + ")");
         }
     }

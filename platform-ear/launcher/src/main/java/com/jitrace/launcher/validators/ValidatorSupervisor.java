@@ -1,8 +1,11 @@
 package com.jitrace.launcher.validators;
 
 import com.jitrace.launcher.process.ChildProcess;
+import com.jitrace.launcher.process.ChildRefusal;
 import com.jitrace.launcher.process.PortOwnerFinder;
+import com.jitrace.launcher.process.ShellCommands;
 import com.jitrace.launcher.trouble.StartFailedException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +14,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Keeps one validator running. When the process ends, it is restarted after a pause, which grows while the process keeps ending early. */
+/** Keeps one validator running. When the process ends, it is restarted after a pause, which grows while the process keeps ending early. One whose folder needs a person stays stopped. */
 final class ValidatorSupervisor {
     static final long PAUSE_MILLIS_MIN = 1_000;
     static final long PAUSE_MILLIS_MAX = 10_000;
@@ -21,6 +24,10 @@ final class ValidatorSupervisor {
 
     private static final long NANOS_A_MILLI = 1_000_000;
     private static final Duration STOPS_WITHIN = Duration.ofSeconds(20);
+
+    /** The exit code of {@code chain.jar node} if its folder cannot be used. */
+    private static final int NEEDS_A_PERSON = 78;
+
     private static final String ADDRESS = "127.0.0.1";
 
     private final String name;
@@ -66,10 +73,36 @@ final class ValidatorSupervisor {
             running = Optional.of(child);
             say.accept(name + " is process " + child.identity().pid() + " and answers at http://" + ADDRESS + ":" + port
                     + "/chain/network");
-            child.death().thenAccept(this::died);
+            child.death().thenAcceptBoth(child.ended(), (how, code) -> {
+                if (code == NEEDS_A_PERSON) {
+                    sayRemedy(child);
+                } else {
+                    died(how);
+                }
+            });
         } catch (StartFailedException e) {
             died(String.valueOf(e.getMessage()));
         }
+    }
+
+    private void sayRemedy(ChildProcess child) {
+        Path chain = program.home().resolve("chain");
+        Path aside = chain.resolveSibling("chain.lost-" + child.identity().pid());
+        say.accept(
+                String.join(
+                        "\n",
+                        name + " needs a person and is not started again: "
+                                + String.join("\n", ChildRefusal.lines(child.logTail())),
+                        "Correct that and restart JiTrace. If its data are lost, never put a copy back, but make a new node:",
+                        "  " + ShellCommands.words("mv", chain, aside),
+                        "  "
+                                + ShellCommands.jar(
+                                        program.jar(),
+                                        "join",
+                                        program.home(),
+                                        program.folder().root()),
+                        "Run the command that this prints for the other nodes, and restart JiTrace. On the page Network, remove"
+                                + " the lost validator and add the printed key. See docs/operate/validators.md#a-lost-validator"));
     }
 
     private synchronized void died(String how) {

@@ -27,23 +27,23 @@ class InstalledDatabaseStateTest {
 
     @Test
     void anEmptyFolderMakesNoSecondChainForOrganisationsThatHaveOne() {
-        InstalledDatabaseState.NOTHING.refuseOtherChain(URL, home);
-        with(0, "").refuseOtherChain(URL, home);
+        InstalledDatabaseState.NOTHING.refuseOtherChain(URL, home, Path.of("chain.jar"));
+        with(0, "").refuseOtherChain(URL, home, Path.of("chain.jar"));
         assertThatExceptionOfType(StartFailedException.class)
-                .isThrownBy(() -> with(3, "").refuseOtherChain(URL, home))
+                .isThrownBy(() -> with(3, "").refuseOtherChain(URL, home, Path.of("chain.jar")))
                 .withMessageContainingAll("has organisations already (3)", home + " has no chain", "chain.jar join");
         assertThatExceptionOfType(StartFailedException.class)
-                .isThrownBy(() -> with(0, CHAIN).refuseOtherChain(URL, home));
+                .isThrownBy(() -> with(0, CHAIN).refuseOtherChain(URL, home, Path.of("chain.jar")));
     }
 
     @Test
     void theChainOfAnotherInstallationIsRefused() throws IOException {
         Files.createDirectories(home.resolve("chain"));
         Files.writeString(home.resolve("chain/genesis.json"), "{}");
-        with(3, "").refuseOtherChain(URL, home);
-        with(3, CHAIN).refuseOtherChain(URL, home);
+        with(3, "").refuseOtherChain(URL, home, Path.of("chain.jar"));
+        with(3, CHAIN).refuseOtherChain(URL, home, Path.of("chain.jar"));
         assertThatExceptionOfType(StartFailedException.class)
-                .isThrownBy(() -> with(3, "a".repeat(64)).refuseOtherChain(URL, home))
+                .isThrownBy(() -> with(3, "a".repeat(64)).refuseOtherChain(URL, home, Path.of("chain.jar")))
                 .withMessageContainingAll("belongs to the chain aaaa", "holds the chain " + CHAIN);
     }
 }
