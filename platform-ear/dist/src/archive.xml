@@ -9,7 +9,7 @@
     <fileSet><directory>src/archive/etc</directory><outputDirectory>etc</outputDirectory><fileMode>0644</fileMode><directoryMode>0755</directoryMode></fileSet>
     <fileSet>
       <directory>src/archive</directory><outputDirectory>.</outputDirectory><fileMode>0644</fileMode><directoryMode>0755</directoryMode>
-      <includes><include>README.md</include><include>Containerfile</include></includes>
+      <includes><include>README.md</include></includes>
     </fileSet>
     <fileSet>
       <directory>src/archive</directory><outputDirectory>.</outputDirectory><filtered>true</filtered><fileMode>0644</fileMode><directoryMode>0755</directoryMode>
