@@ -79,7 +79,12 @@ public enum WorkKind {
 
     /** Whether it is done for the whole installation every few seconds, without being woken. */
     boolean isPeriodic() {
-        return this == MAIL || this == ACCOUNTS || this == WARNINGS || this == VALIDATORS || this == SCHEDULE || this == HEARTBEAT;
+        return this == MAIL
+                || this == ACCOUNTS
+                || this == WARNINGS
+                || this == VALIDATORS
+                || this == SCHEDULE
+                || this == HEARTBEAT;
     }
 
     /** The pause between two turns of periodic work. */

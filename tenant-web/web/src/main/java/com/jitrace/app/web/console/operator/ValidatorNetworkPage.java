@@ -6,7 +6,7 @@ import com.jitrace.app.governance.ValidatorChangeService;
 import com.jitrace.app.sync.chainstatus.NetworkStatusService;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.chain.gateway.ChainNetworkStatus;
-import com.jitrace.chain.gateway.SigningState;
+import com.jitrace.chain.gateway.ValidatorCount;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -123,17 +123,23 @@ public class ValidatorNetworkPage {
                 .map(v -> new Validator(
                         v.name(),
                         v.keyHash(),
-                        v.heard() && v.signing() != SigningState.MISSING,
+                        v.heard() && !abstains(v),
                         consolePageContext.say(stateKey(v)),
                         span(v.heardMillis()),
                         v.height().map(String::valueOf).orElse(NOTHING)))
                 .toList();
     }
 
-    private static String stateKey(ChainNetworkStatus.Validator validator) {
+    /** In a standstill nobody signs, which says nothing about a single validator. */
+    private boolean abstains(ChainNetworkStatus.Validator validator) {
+        ValidatorCount count = ValidatorCount.of(state());
+        return !count.standsStill() && count.missing().contains(validator.name());
+    }
+
+    private String stateKey(ChainNetworkStatus.Validator validator) {
         if (!validator.heard()) {
             return "network.silent";
-        } else if (validator.signing() == SigningState.MISSING) {
+        } else if (abstains(validator)) {
             return "network.not-signing";
         }
         return validator.self() ? "network.this" : "network.heard";
