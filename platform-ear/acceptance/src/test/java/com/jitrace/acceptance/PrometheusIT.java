@@ -25,6 +25,7 @@ class PrometheusIT {
     private static final String DATABASE = "JiTraceDatabaseDown";
     private static final String NOT_READY = "JiTraceNotReady";
     private static final String STANDSTILL = "JiTraceChainStandsStill";
+    private static final String VALIDATOR = "JiTraceValidatorMissing";
     private static final String BACKUP = "JiTraceBackupFails";
     private static final String DISK = "JiTraceDiskNearlyFull";
     private static final String RESTARTS = "JiTraceRestartsRepeatedly";
@@ -50,6 +51,7 @@ class PrometheusIT {
             // a new one, to which the upgrade is no earlier restart
             try (Prometheus prometheus = Prometheus.watch(node)) {
                 aFrozenDatabase(prometheus);
+                aFrozenValidator(prometheus);
                 aStandstillAndAFailedBackup(prometheus);
                 oneCrashFiresNothing(prometheus);
                 aFullDisk(prometheus);
@@ -96,6 +98,15 @@ class PrometheusIT {
         node.thaw();
         awaitCalm(prometheus);
         assertThat(prometheus.fired()).containsOnly(DATABASE, NOT_READY);
+    }
+
+    private void aFrozenValidator(Prometheus prometheus) throws IOException {
+        long begun = System.nanoTime();
+        node.freeze("validator-4");
+        awaitAlerts(prometheus, begun, VALIDATOR);
+        assertThat(doctor(1)).contains("ok     chain", "WRONG  validators   3 of 4 validators sign");
+        node.thaw();
+        awaitCalm(prometheus);
     }
 
     /** Together, because neither causes the other and each takes a minute. */
