@@ -137,6 +137,13 @@ groups:
         annotations:
           summary: A letter has waited for an hour. The home page of operators says why.
           runbook_url: '{{ or $externalLabels.jitrace_manual "/opt/jitrace" }}/docs/operate/monitoring.md#jitracemailwaits'
+      - alert: JiTraceMailDropped
+        expr: jitrace_mail_dropped > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: A letter was given up in the last 24 hours. The home page of operators says why.
+          runbook_url: '{{ or $externalLabels.jitrace_manual "/opt/jitrace" }}/docs/operate/monitoring.md#jitracemaildropped'
       - alert: JiTraceServerErrors
         expr: sum(rate(jitrace_http_request_duration_seconds_count{status="5xx"}[5m]))
           / sum(rate(jitrace_http_request_duration_seconds_count[5m])) > 0.02

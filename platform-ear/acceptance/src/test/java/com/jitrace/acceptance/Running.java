@@ -37,6 +37,7 @@ public final class Running {
             "JITRACE_CHAIN_CLOSED",
             "JITRACE_DEMO_PARTS",
             "JITRACE_MAIL_SERVER",
+            "JITRACE_MAIL_PER_MINUTE",
             "JITRACE_MAIL_FROM");
 
     private static final List<Path> HOMES = new CopyOnWriteArrayList<>();

@@ -33,6 +33,8 @@ final class SharedProduct implements AutoCloseable {
                         "127.0.0.1",
                         "JITRACE_MAIL_SERVER",
                         mail.url().toString(),
+                        "JITRACE_MAIL_PER_MINUTE",
+                        "6000",
                         "JITRACE_MAIL_FROM",
                         "trace@demo.example"));
         spareTheDisk();

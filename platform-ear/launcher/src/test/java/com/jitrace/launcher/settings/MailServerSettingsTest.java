@@ -14,6 +14,8 @@ class MailServerSettingsTest {
             "smtp://mail.example:587",
             "JITRACE_MAIL_FROM",
             "trace@mail.example",
+            "JITRACE_MAIL_PER_MINUTE",
+            "600",
             "JITRACE_MAIL_USER",
             "trace",
             "JITRACE_MAIL_PASSWORD",
@@ -28,7 +30,17 @@ class MailServerSettingsTest {
 
     @Test
     void aWrongSettingIsNamed() {
-        Map.of("JITRACE_MAIL_SERVER", "smtp://a:hidden@mail.example", "JITRACE_MAIL_FROM", "", "JITRACE_MAIL_USER", "")
+        Map.of(
+                        "JITRACE_MAIL_SERVER",
+                        "smtp://a:hidden@mail.example",
+                        "JITRACE_MAIL_FROM",
+                        "",
+                        "JITRACE_MAIL_USER",
+                        "",
+                        "JITRACE_MAIL_PER_DAY",
+                        "10,000",
+                        "JITRACE_MAIL_PER_MINUTE",
+                        "0")
                 .forEach((wrong, value) -> assertThatThrownBy(() -> MailServerSettings.read(
                                 name -> name.equals(wrong) ? value : GOOD.getOrDefault(name, "")))
                         .hasMessageContaining(wrong)

@@ -11,6 +11,7 @@ import com.jitrace.app.organisation.domainvalidation.DomainTokenLookup;
 import com.jitrace.app.organisation.factor.PasskeyRelyingParty;
 import com.jitrace.app.organisation.job.JobFolder;
 import com.jitrace.app.organisation.key.KeyEncryptionKey;
+import com.jitrace.app.organisation.mail.MailRate;
 import com.jitrace.app.organisation.mail.MailSettings;
 import com.jitrace.app.organisation.mail.SmtpServer;
 import com.jitrace.app.organisation.mail.SmtpTransport;
@@ -29,6 +30,7 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import jakarta.security.enterprise.SecurityContext;
 import java.lang.reflect.Proxy;
+import java.net.URI;
 import java.nio.file.Path;
 import java.security.Principal;
 import java.security.SecureRandom;
@@ -129,7 +131,10 @@ class Provided {
     @Singleton
     static MailSettings mailSettings(BaseUrl site, SmtpServer server) {
         return new MailSettings(
-                site.value(), "trace@test.example", Optional.of(new SmtpTransport(server.url(), "", "")));
+                site.value(),
+                "trace@test.example",
+                Optional.of(new SmtpTransport(server.url(), URI.create(site.value()), "", "")),
+                MailRate.UNLIMITED);
     }
 
     @Produces

@@ -1,6 +1,7 @@
 package com.jitrace.app.start;
 
 import com.jitrace.app.organisation.mail.MailOAuthTokens;
+import com.jitrace.app.organisation.mail.MailRate;
 import com.jitrace.app.organisation.mail.MailTransport;
 import com.jitrace.app.organisation.mail.SmtpTransport;
 import com.jitrace.app.organisation.tenancy.DatabaseAdminLogin;
@@ -52,6 +53,7 @@ record ApplicationSettings(
         Optional<InetSocketAddress> monitoring,
         String mailFrom,
         Optional<MailTransport> mailServer,
+        MailRate mailRate,
         String identityProviders,
         String outboundHosts,
         Optional<ChainRulesVersion> rules,
@@ -63,9 +65,10 @@ record ApplicationSettings(
         Source source = new Source(property, environment);
         Path home = Path.of(source.find("JITRACE_HOME").orElse("work")).toAbsolutePath();
         String port = source.find("JITRACE_PORT").orElse("8080");
+        String baseUrl = source.find("JITRACE_BASE_URL").orElse("http://127.0.0.1:" + port);
         return new ApplicationSettings(
                 home,
-                source.find("JITRACE_BASE_URL").orElse("http://127.0.0.1:" + port),
+                baseUrl,
                 source.find("JITRACE_MOVED_FROM"),
                 databaseServers(source),
                 source.find("JITRACE_KEK_FILE").map(Path::of).orElse(home.resolve("keys/kek")),
@@ -81,9 +84,17 @@ record ApplicationSettings(
                 source.find("JITRACE_MAIL_SERVER")
                         .map(server -> new SmtpTransport(
                                 URI.create(server),
+                                URI.create(baseUrl),
                                 source.find("JITRACE_MAIL_USER").orElse(""),
                                 source.find("JITRACE_MAIL_PASSWORD").orElse(""),
                                 mailTokens(source))),
+                new MailRate(
+                        source.find("JITRACE_MAIL_PER_MINUTE")
+                                .map(Integer::parseInt)
+                                .orElse(MailRate.DEFAULT.perMinute()),
+                        source.find("JITRACE_MAIL_PER_DAY")
+                                .map(Integer::parseInt)
+                                .orElse(MailRate.DEFAULT.perDay())),
                 source.find("JITRACE_IDENTITY_PROVIDERS").orElse(""),
                 source.find("JITRACE_OUTBOUND_HOSTS").orElse(""),
                 source.find("JITRACE_CHAIN_RULES").map(ChainRulesVersion::read),

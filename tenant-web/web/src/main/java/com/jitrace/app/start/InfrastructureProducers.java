@@ -11,6 +11,7 @@ import com.jitrace.app.organisation.domainvalidation.DomainTokenLookup;
 import com.jitrace.app.organisation.factor.PasskeyRelyingParty;
 import com.jitrace.app.organisation.job.JobFolder;
 import com.jitrace.app.organisation.key.KeyEncryptionKey;
+import com.jitrace.app.organisation.mail.MailRate;
 import com.jitrace.app.organisation.mail.MailSettings;
 import com.jitrace.app.organisation.mail.MailTransport;
 import com.jitrace.app.organisation.signon.AllowedIdentityProviders;
@@ -106,7 +107,10 @@ public class InfrastructureProducers {
         Optional<MailTransport> files =
                 settings.demo() ? Optional.of(MailTransport.into(settings.home().resolve("mail"))) : Optional.empty();
         return new MailSettings(
-                settings.baseUrl(), settings.mailFrom(), settings.mailServer().or(() -> files));
+                settings.baseUrl(),
+                settings.mailFrom(),
+                settings.mailServer().or(() -> files),
+                settings.mailServer().isPresent() ? settings.mailRate() : MailRate.UNLIMITED);
     }
 
     @Produces

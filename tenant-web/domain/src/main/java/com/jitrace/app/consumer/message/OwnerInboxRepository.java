@@ -31,7 +31,7 @@ class OwnerInboxRepository {
         Map<String, Long> outcomes = new HashMap<>();
         Sql.of("""
                 SELECT ref, item_index, CASE WHEN MAX(state = 'PUSHED') THEN 'PUSHED' WHEN MAX(state = 'MAILED') THEN 'MAILED'
-                  WHEN MAX(state = 'WAITING') THEN 'WAITING' ELSE 'FAILED' END AS outcome
+                  WHEN MAX(state IN ('WAITING', 'QUEUED')) THEN 'WAITING' ELSE 'FAILED' END AS outcome
                 FROM owner_message WHERE kind = 'RECALL' AND topic = ? GROUP BY ref, item_index""", OwnerMessageTopic.of(recall).name()).stream(
                 session,
                 row -> outcomes.merge(

@@ -3,10 +3,13 @@ package com.jitrace.app.consumer.message;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.mail.MailContent;
+import com.jitrace.app.organisation.mail.MailLane;
 import com.jitrace.app.organisation.mail.MailQueue;
 import com.jitrace.app.organisation.mail.MailRecipient;
 import com.jitrace.app.organisation.mail.MailSettings;
+import com.jitrace.app.organisation.mail.QueuedMail;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -47,19 +50,33 @@ class OwnerMailSender {
                 CONFIRMATION,
                 contact.mailPage(),
                 item.verdict().brand());
-        add(Map.of(SecretTokens.sha256(contact.token() + item.now() / CONFIRMATION_EACH.toMillis()), letter));
-    }
-
-    void send(List<OwnerMessageText> messages) {
-        add(messages.stream()
-                .collect(
-                        Collectors.toMap(message -> message.due().id(), message -> message.asLetter(settings.site()))));
-    }
-
-    private void add(Map<String, MailContent> byId) {
+        String id = SecretTokens.sha256(contact.token() + item.now() / CONFIRMATION_EACH.toMillis());
         databases.inControlTransaction(() -> {
-            byId.forEach((id, letter) -> queue.addOnce(id, MailQueue.OWNERS, letter, false));
+            queue.addOnceForOwner(id, item.issued().brand(), MailLane.NOTIFICATION, letter);
             return true;
         });
+    }
+
+    Map<MailLane, Long> room(OrganisationId brand) {
+        return databases.readOnlyControl(() -> queue.room(brand));
+    }
+
+    void send(OrganisationId brand, List<OwnerMessageText> messages) {
+        databases.inControlTransaction(() -> {
+            messages.forEach(message -> queue.addOnceForOwner(
+                    message.due().id(), brand, message.due().topic().kind().lane(), message.asLetter(settings.site())));
+            return true;
+        });
+    }
+
+    /** The state that the messages of these letters have now. A letter that the queue has lost, as in a restore, is written again. */
+    Map<OwnerMessageRepository.State, List<String>> outcomes(List<String> letterIds) {
+        Map<String, QueuedMail.State> states = databases.readOnlyControl(() -> queue.states(letterIds));
+        return letterIds.stream().collect(Collectors.groupingBy(id -> switch (states.get(id)) {
+            case SENT -> OwnerMessageRepository.State.MAILED;
+            case BOUNCED -> OwnerMessageRepository.State.FAILED;
+            case WAITING, HELD, MERGED -> OwnerMessageRepository.State.QUEUED;
+            case null -> OwnerMessageRepository.State.WAITING;
+        }));
     }
 }

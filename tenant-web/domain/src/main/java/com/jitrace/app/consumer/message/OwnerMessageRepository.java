@@ -2,6 +2,7 @@ package com.jitrace.app.consumer.message;
 
 import com.jitrace.app.organisation.background.Backoff;
 import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.organisation.mail.MailLane;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.chain.entry.ItemReference;
@@ -9,7 +10,6 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,16 +23,19 @@ import org.hibernate.Session;
 class OwnerMessageRepository {
     static final Duration TRIED_FOR = Duration.ofDays(14);
 
-    /** Letters enter the installation's mail queue at this pace, so that a password link does not wait behind a whole recall. */
-    static final int LETTERS_A_MINUTE = 1_200;
+    /** The lane of push messages. */
+    private static final String NO_LANE = "";
 
     private static final int ROUND_ROWS_MAX = 500;
-    private static final int LETTERS_AT_ONCE = 200;
+    private static final Backoff LETTER_CHECKS = Backoff.doubling(Duration.ofSeconds(10), Duration.ofMinutes(2));
     private static final Backoff BACKOFF = Backoff.doubling(Duration.ofSeconds(15), Duration.ofHours(1));
 
     enum State {
         WAITING,
+        /** Its letter is in the mail queue. */
+        QUEUED,
         PUSHED,
+        /** The mail server has accepted its letter. */
         MAILED,
         FAILED
     }
@@ -52,37 +55,46 @@ class OwnerMessageRepository {
 
     /** Leaves out those that have this topic already. */
     void add(OwnerMessageTopic topic, List<Target> audience, long now) {
-        Map<String, Integer> letters = new HashMap<>();
-        List<List<Object>> rows = new ArrayList<>();
-        for (Target target : audience) {
-            int place = target.medium() == OwnerContact.Medium.MAIL
-                    ? letters.computeIfAbsent(target.recipient(), first -> letters.size())
-                    : 0;
-            long delay = Duration.ofMinutes(place - place % LETTERS_AT_ONCE).toMillis() / LETTERS_A_MINUTE;
-            rows.add(List.of(
-                    topic.kind().name(),
-                    topic.name(),
-                    target.contact(),
-                    target.item().batch(),
-                    target.item().index(),
-                    now,
-                    now + delay));
-        }
+        List<List<Object>> rows = audience.stream()
+                .map(target -> List.<Object>of(
+                        topic.kind().name(),
+                        topic.name(),
+                        target.contact(),
+                        target.item().batch(),
+                        target.item().index(),
+                        target.medium() == OwnerContact.Medium.MAIL
+                                ? topic.kind().lane().name()
+                                : NO_LANE,
+                        now,
+                        now))
+                .toList();
         Sql.insert(
                 session,
-                "INSERT INTO owner_message (kind, topic, contact_id, ref, item_index, created_at, due_at)",
+                "INSERT INTO owner_message (kind, topic, contact_id, ref, item_index, lane, created_at, due_at)",
                 rows,
                 " ON DUPLICATE KEY UPDATE id = id");
     }
 
     long firstDueAt() {
-        return Sql.of("SELECT COALESCE(MIN(due_at), ?) FROM owner_message WHERE state = 'WAITING'", ScheduledTask.NEVER)
+        return Math.min(firstDueAt(State.WAITING), firstDueAt(State.QUEUED));
+    }
+
+    private long firstDueAt(State state) {
+        return Sql.of(
+                        "SELECT COALESCE(MIN(due_at), ?) FROM owner_message WHERE state = ?",
+                        ScheduledTask.NEVER,
+                        state.name())
                 .number(session);
     }
 
-    /** Takes some due messages away from other web nodes for a while, and ends those that their owner no longer wants. */
-    List<DueOwnerMessage> take(long now) {
-        Set<Row> rows = new LinkedHashSet<>(due(now, Sql.of("ORDER BY due_at LIMIT ?", ROUND_ROWS_MAX)));
+    /**
+     * Takes some due messages away from other web nodes for a while, and ends those that their owner no longer wants.
+     *
+     * @param room in the mail queue; further letters stay here, where an erased address or a lifted recall still stops them
+     */
+    List<DueOwnerMessage> take(long now, Map<MailLane, Long> room) {
+        Set<Row> rows = new LinkedHashSet<>(dueInLane(now, NO_LANE, ROUND_ROWS_MAX));
+        room.forEach((lane, letters) -> rows.addAll(dueInLane(now, lane.name(), Math.min(letters, ROUND_ROWS_MAX))));
         if (rows.isEmpty()) {
             return List.of();
         }
@@ -113,6 +125,10 @@ class OwnerMessageRepository {
         return List.copyOf(messages.values());
     }
 
+    private List<Row> dueInLane(long now, String lane, long rowsMax) {
+        return due(now, Sql.of("AND lane = ? ORDER BY due_at LIMIT ?", lane, rowsMax));
+    }
+
     private List<Row> due(long now, Sql rest) {
         return Sql.of(
                         "SELECT id, kind, topic, contact_id FROM owner_message WHERE state = 'WAITING' AND due_at <= ? ? FOR UPDATE",
@@ -127,21 +143,54 @@ class OwnerMessageRepository {
                                 row.getLong("contact_id")));
     }
 
+    void markQueued(List<DueOwnerMessage> messages, long now) {
+        messages.forEach(message -> change(
+                message.rows(),
+                Sql.of(
+                        "state = 'QUEUED', letter_id = ?, due_at = ?",
+                        message.id(),
+                        now + LETTER_CHECKS.shortest().toMillis())));
+    }
+
+    /** The ids of some queued letters after which it is time to ask. */
+    List<String> lettersToCheck(long now) {
+        return Sql.of(
+                        "SELECT letter_id FROM owner_message WHERE state = 'QUEUED' AND due_at <= ? ORDER BY due_at LIMIT ?",
+                        now,
+                        ROUND_ROWS_MAX)
+                .texts(session);
+    }
+
+    void noteLetters(List<String> letterIds, State state, long now) {
+        Sql.of(
+                        "UPDATE owner_message SET state = ?, due_at = ? WHERE state = 'QUEUED' AND letter_id IN (?)",
+                        state.name(),
+                        afterPause(LETTER_CHECKS, now),
+                        letterIds)
+                .execute(session);
+    }
+
     void end(List<DueOwnerMessage> messages, State state) {
         change(rowsOf(messages), Sql.of("state = ?", state.name()));
     }
 
-    /** A message pauses for as long as it has waited, so the pauses double. */
     void tryLater(List<DueOwnerMessage> messages, long now) {
         change(
                 rowsOf(messages),
                 Sql.of(
-                        "due_at = ? + LEAST(?, GREATEST(?, ? - created_at)), state = IF(created_at < ?, 'FAILED', state)",
-                        now,
-                        BACKOFF.longest().toMillis(),
-                        BACKOFF.shortest().toMillis(),
-                        now,
+                        "due_at = ?, state = IF(created_at < ?, 'FAILED', state)",
+                        afterPause(BACKOFF, now),
                         now - TRIED_FOR.toMillis()));
+    }
+
+    /** A message pauses for as long as it has waited, so the pauses double. */
+    private static Sql afterPause(Backoff backoff, long now) {
+        return Sql.of(
+                "? + LEAST(?, GREATEST(?, ? - created_at))",
+                now,
+                backoff.longest().toMillis(),
+                backoff.shortest().toMillis(),
+                now);
     }
 
     private static List<Long> rowsOf(List<DueOwnerMessage> messages) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.message;
 
+import com.jitrace.app.organisation.mail.MailLane;
 import com.jitrace.app.supply.recall.RecallCoverage;
 
 /**
@@ -22,6 +23,14 @@ record OwnerMessageTopic(Kind kind, String name) {
 
         Kind(String screen) {
             this.screen = screen;
+        }
+
+        MailLane lane() {
+            return switch (this) {
+                case RECALL, RESTORE -> MailLane.RECALL;
+                case NEWS -> MailLane.NEWS;
+                case NEW_KEY, DISPUTE, TAKER_READY, SERVICE -> MailLane.NOTIFICATION;
+            };
         }
 
         boolean isUrgent() {

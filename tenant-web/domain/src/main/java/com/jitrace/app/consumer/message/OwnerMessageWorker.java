@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.background.NextWorkTurn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.background.WorkTurn;
+import com.jitrace.app.organisation.mail.MailLane;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
@@ -76,19 +77,22 @@ public class OwnerMessageWorker implements BackgroundWork, ScheduledTask {
     @Override
     public NextWorkTurn takeTurn(WorkTurn turn) {
         OrganisationId brand = turn.organisation();
-        List<DueOwnerMessage> due = databases.inTransaction(brand, () -> ownerMessageRepository.take(clock.millis()));
+        boolean checked = checkLetters(brand);
+        Map<MailLane, Long> room = ownerMailSender.room(brand);
+        List<DueOwnerMessage> due =
+                databases.inTransaction(brand, () -> ownerMessageRepository.take(clock.millis(), room));
         List<OwnerMessageText> worded = ownerMessageWording.word(brand, due);
         List<OwnerMessageText> letters = ownerMailSender.isOpen() ? by(OwnerContact.Medium.MAIL, worded) : List.of();
         if (!letters.isEmpty()) {
-            ownerMailSender.send(letters);
+            ownerMailSender.send(brand, letters);
         }
         Map<PushResult, List<DueOwnerMessage>> pushed = push(by(OwnerContact.Medium.PUSH, worded));
         boolean more = databases.inTransaction(brand, () -> {
             long now = clock.millis();
             // also those without words: a recall is missing for a while when the read model is rebuilt
             ownerMessageRepository.tryLater(due, now);
-            ownerMessageRepository.end(
-                    letters.stream().map(OwnerMessageText::due).toList(), OwnerMessageRepository.State.MAILED);
+            ownerMessageRepository.markQueued(
+                    letters.stream().map(OwnerMessageText::due).toList(), now);
             ownerMessageRepository.end(
                     pushed.getOrDefault(PushResult.ACCEPTED, List.of()), OwnerMessageRepository.State.PUSHED);
             ownerMessageRepository.end(
@@ -96,7 +100,22 @@ public class OwnerMessageWorker implements BackgroundWork, ScheduledTask {
             eraseGone(pushed.getOrDefault(PushResult.GONE, List.of()));
             return ownerMessageRepository.firstDueAt() <= now;
         });
-        return NextWorkTurn.atOnceIf(more);
+        // letters that found no room stay due, and the schedule wakes the worker for them
+        return NextWorkTurn.atOnceIf(more && (checked || !due.isEmpty()));
+    }
+
+    /** Notes what has become of queued letters. False if it was time for none. */
+    private boolean checkLetters(OrganisationId brand) {
+        List<String> letterIds =
+                databases.inTransaction(brand, () -> ownerMessageRepository.lettersToCheck(clock.millis()));
+        if (letterIds.isEmpty()) {
+            return false;
+        }
+        Map<OwnerMessageRepository.State, List<String>> outcomes = ownerMailSender.outcomes(letterIds);
+        return databases.inTransaction(brand, () -> {
+            outcomes.forEach((state, ids) -> ownerMessageRepository.noteLetters(ids, state, clock.millis()));
+            return true;
+        });
     }
 
     private Map<PushResult, List<DueOwnerMessage>> push(List<OwnerMessageText> messages) {

@@ -5,7 +5,7 @@ package com.jitrace.app.consumer.message;
  *
  * @param registered recalled items that have an owner now
  * @param pushed a push service has accepted the message
- * @param mailed the letter was put into the mail queue
+ * @param mailed the mail server has accepted the letter
  */
 public record RecallOwnerCounts(long registered, long pushed, long mailed, long waiting, long failed) {
     public long reached() {

@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.link.NewSecretLink;
 import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.organisation.link.SecretLinkService;
 import com.jitrace.app.organisation.mail.MailContent;
+import com.jitrace.app.organisation.mail.MailLane;
 import com.jitrace.app.organisation.mail.MailQueue;
 import com.jitrace.app.organisation.mail.MailRecipient;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -80,7 +81,7 @@ public class ProblemReportAnswerMailTask implements ScheduledTask {
         String id = Hash.over((report.id() + " " + report.changedAt()).getBytes(StandardCharsets.UTF_8))
                 .hex();
         databases.inControlTransaction(() -> {
-            mailQueue.addOnce(id, MailQueue.OWNERS, letter, false);
+            mailQueue.addOnceForOwner(id, organisation, MailLane.NOTIFICATION, letter);
             return true;
         });
     }

@@ -42,6 +42,7 @@ public class PageRefreshQueries {
               (SELECT MAX(changed_at) FROM despatch WHERE differs = TRUE), (SELECT MAX(changed_at) FROM despatch WHERE differs = FALSE),
               (SELECT MAX(id) FROM webhook_attempt), (SELECT MIN(due_at) FROM owner_message WHERE state = 'WAITING'),
                 (SELECT MAX(due_at) FROM owner_message WHERE state = 'PUSHED'), (SELECT MAX(id) FROM owner_message),
+                (SELECT MIN(due_at) FROM owner_message WHERE state = 'QUEUED'),
               (SELECT MAX(changed_at) FROM alert),
               (SELECT MAX(answered_at) FROM recall_answer),
               (SELECT CONCAT_WS('.', SUM(checks), SUM(IF(place = '', 0, checks - guessed))) FROM check_day WHERE epoch_day = ?), ?, ?)""";

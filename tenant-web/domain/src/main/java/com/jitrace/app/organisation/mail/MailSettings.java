@@ -9,4 +9,4 @@ import java.util.Optional;
  * @param from the sender's address
  * @param transport empty when this installation sends no mail
  */
-public record MailSettings(String site, String from, Optional<MailTransport> transport) {}
+public record MailSettings(String site, String from, Optional<MailTransport> transport, MailRate rate) {}

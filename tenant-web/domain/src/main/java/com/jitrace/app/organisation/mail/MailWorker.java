@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.background.BackgroundWork;
 import com.jitrace.app.organisation.background.NextWorkTurn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkTurn;
+import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.key.SecretSealer;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.text.Texts;
@@ -15,12 +16,13 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 
-/** Sends the letters that are due. Each web node does so; a letter is taken by one at a time. */
+/** Sends the letters that are due. Each web node does so; a letter is taken by one at a time, and all share one {@link MailRate}. */
 @ApplicationScoped
 public class MailWorker implements BackgroundWork {
     private static final Logger LOG = Logger.getLogger(MailWorker.class.getName());
@@ -34,6 +36,7 @@ public class MailWorker implements BackgroundWork {
     private final SecretSealer secretSealer;
     private final Clock clock;
     private final QueuedMailRepository queuedMailRepository;
+    private final MailUsageRepository mailUsageRepository;
     private volatile long pausedUntil;
 
     @Inject
@@ -43,13 +46,15 @@ public class MailWorker implements BackgroundWork {
             MailSettings settings,
             SecretSealer secretSealer,
             Clock clock,
-            QueuedMailRepository queuedMailRepository) {
+            QueuedMailRepository queuedMailRepository,
+            MailUsageRepository mailUsageRepository) {
         this.databases = databases;
         this.queue = queue;
         this.settings = settings;
         this.secretSealer = secretSealer;
         this.clock = clock;
         this.queuedMailRepository = queuedMailRepository;
+        this.mailUsageRepository = mailUsageRepository;
     }
 
     @Override
@@ -63,23 +68,56 @@ public class MailWorker implements BackgroundWork {
         return NextWorkTurn.WHEN_WOKEN;
     }
 
-    /** Ends early when the mail server fails, because the next letter would wait for it in vain too. */
+    /** Ends when the rate is used up, or when the mail server fails, because the next letter would wait for it in vain too. */
     public void round() {
-        boolean more = queue.isOpen() && clock.millis() >= pausedUntil;
-        for (int i = 0; more && i < ROUND_LETTERS_MAX && !Thread.currentThread().isInterrupted(); i++) {
-            more = databases.inControlTransaction(this::take).map(this::send).orElse(false);
+        repeat(this::giveUpOverdue);
+        if (queue.isOpen() && clock.millis() >= pausedUntil) {
+            repeat(this::mergeNextHeld);
+            repeat(() ->
+                    databases.inControlTransaction(this::take).map(this::send).orElse(false));
         }
     }
 
-    private Optional<QueuedMail> take() {
-        due(QueuedMail.State.HELD).ifPresent(first -> merge(first));
-        Optional<QueuedMail> next = due(QueuedMail.State.WAITING);
-        next.ifPresent(mail -> mail.attemptUntil(kind().leaseEnd(clock.millis())));
-        return next;
+    private static void repeat(BooleanSupplier step) {
+        boolean more = true;
+        for (int i = 0; more && i < ROUND_LETTERS_MAX && !Thread.currentThread().isInterrupted(); i++) {
+            more = step.getAsBoolean();
+        }
     }
 
-    private Optional<QueuedMail> due(QueuedMail.State state) {
-        return queuedMailRepository.firstDue(state, clock.millis());
+    private boolean giveUpOverdue() {
+        return databases.inControlTransaction(() -> {
+            List<QueuedMail> overdue = queuedMailRepository.lockOverdue(clock.millis());
+            overdue.forEach(mail -> mail.giveUp(clock.millis()));
+            return !overdue.isEmpty();
+        });
+    }
+
+    private boolean mergeNextHeld() {
+        return databases.inControlTransaction(() -> {
+            Optional<QueuedMail> first = queuedMailRepository.lockFirstHeld(clock.millis());
+            first.ifPresent(this::merge);
+            return first.isPresent();
+        });
+    }
+
+    private Optional<QueuedMail> take() {
+        long turn = mailUsageRepository.lockNextTurn();
+        long now = clock.millis();
+        List<MailRate.DueLane> due = queuedMailRepository.dueLanes(now);
+        if (due.isEmpty()) {
+            return Optional.empty();
+        }
+        long lastMinute =
+                queuedMailRepository.countTriedSince(now - Duration.ofMinutes(1).toMillis());
+        Optional<QueuedMail> next = settings.rate()
+                .next(due, lastMinute, mailUsageRepository.lastDay(now))
+                .flatMap(lane -> queuedMailRepository.lockFirstDue(lane, now));
+        next.ifPresent(mail -> {
+            mail.attempt(now, kind().leaseEnd(now));
+            mailUsageRepository.count(mail, turn);
+        });
+        return next;
     }
 
     /** Makes one letter of all that was held for this recipient. */
@@ -90,13 +128,15 @@ public class MailWorker implements BackgroundWork {
                 .limit(DAILY_LINES_MAX)
                 .map(one -> one.letter(secretSealer).paragraphs().getFirst());
         String count = Texts.in(to.language()).say("letter.daily.text", held.size());
-        queue.add(
+        queue.addOnce(
+                SecretTokens.sha256("daily " + first.id()),
                 first.organisationId(),
                 new MailContent(
                         to,
                         "daily",
                         "/console/home.xhtml",
-                        Stream.concat(Stream.of(count), lines).toList()));
+                        Stream.concat(Stream.of(count), lines).toList()),
+                false);
         held.forEach(one -> one.end(QueuedMail.State.MERGED));
     }
 
@@ -104,7 +144,7 @@ public class MailWorker implements BackgroundWork {
     private boolean send(QueuedMail mail) {
         Optional<MailFault> fault = attempt(mail);
         if (fault.isEmpty()) {
-            change(mail, row -> row.end(QueuedMail.State.SENT));
+            change(mail, row -> row.sent(clock.millis()));
             return true;
         }
         LOG.log(Level.WARNING, "a mail was not sent: {0}", fault.get().answer());
@@ -112,7 +152,12 @@ public class MailWorker implements BackgroundWork {
             pausedUntil = clock.millis() + PAUSE_AFTER_REFUSED_LOGIN.toMillis();
         }
         boolean forGood = fault.get().kind() == MailFault.Kind.LETTER;
-        change(mail, row -> row.failed(fault.get().answer(), forGood, clock.millis()));
+        change(mail, row -> {
+            row.failed(fault.get(), clock.millis());
+            if (!forGood) {
+                mailUsageRepository.uncount(mail);
+            }
+        });
         return forGood;
     }
 
@@ -123,7 +168,7 @@ public class MailWorker implements BackgroundWork {
             settings.transport().orElseThrow().send(message);
             return Optional.empty();
         } catch (MessagingException | IOException e) {
-            return Optional.of(MailFault.of(e, message != null && message.wasTransmitted()));
+            return Optional.of(MailFault.of(e, mail.address(), message != null && message.wasTransmitted()));
         }
     }
 
@@ -145,5 +190,17 @@ public class MailWorker implements BackgroundWork {
     public Backlog backlog() {
         long now = clock.millis();
         return databases.readOnlyControl(() -> queuedMailRepository.backlog(now));
+    }
+
+    /**
+     * The letters of all organisations that were given up in the last 24 hours.
+     *
+     * @param fault the server's answer to the latest, or ""
+     */
+    public record Dropped(long letters, String fault) {}
+
+    public Dropped dropped() {
+        long since = clock.millis() - Duration.ofDays(1).toMillis();
+        return databases.readOnlyControl(() -> queuedMailRepository.droppedSince(since));
     }
 }

@@ -36,6 +36,13 @@ public class QueuedMail {
     private String id;
 
     private String organisationId;
+
+    /** The organisation whose share of the rate it uses. */
+    private String senderId;
+
+    @Enumerated(EnumType.STRING)
+    private MailLane lane;
+
     private String address;
 
     private String language;
@@ -49,14 +56,26 @@ public class QueuedMail {
     private int attempts;
     private String fault = "";
     private long createdAt;
+    private long triedAt;
+
+    /** For a letter that was given up, the time of that. */
     private long dueAt;
 
     @SuppressWarnings("NullAway.Init")
     protected QueuedMail() {}
 
-    QueuedMail(String id, String organisationId, MailContent letter, SecretSealer secretSealer, long now) {
+    QueuedMail(
+            String id,
+            String organisationId,
+            String senderId,
+            MailLane lane,
+            MailContent letter,
+            SecretSealer secretSealer,
+            long now) {
         this.id = id;
         this.organisationId = organisationId;
+        this.senderId = senderId;
+        this.lane = lane;
         this.address = letter.to().address();
         this.language = letter.to().language().stored();
         this.kind = letter.kind();
@@ -90,6 +109,18 @@ public class QueuedMail {
         return organisationId;
     }
 
+    String senderId() {
+        return senderId;
+    }
+
+    MailLane lane() {
+        return lane;
+    }
+
+    long triedAt() {
+        return triedAt;
+    }
+
     public String address() {
         return address;
     }
@@ -116,10 +147,17 @@ public class QueuedMail {
         dueAt = time;
     }
 
-    /** No other web node takes it until then. */
-    void attemptUntil(long time) {
+    /** No other web node takes it until the given time. */
+    void attempt(long now, long until) {
         attempts++;
-        dueAt = time;
+        triedAt = now;
+        dueAt = until;
+    }
+
+    /** The provider counts it from some moment before this one, so the rate counts it from now. */
+    void sent(long now) {
+        end(State.SENT);
+        triedAt = now;
     }
 
     void end(State as) {
@@ -128,11 +166,21 @@ public class QueuedMail {
         fault = "";
     }
 
-    void failed(String why, boolean forGood, long now) {
-        if (forGood || now - createdAt >= TRIED_FOR.toMillis()) {
-            end(State.BOUNCED);
-        }
-        fault = why.substring(0, Math.min(why.length(), FAULT_CHARACTERS_MAX));
+    void failed(MailFault failure, long now) {
+        triedAt = now;
         dueAt = BACKOFF.retryAt(now, attempts - 1);
+        fault = failure.answer().substring(0, Math.min(failure.answer().length(), FAULT_CHARACTERS_MAX));
+        if (failure.kind() == MailFault.Kind.LETTER) {
+            giveUp(now);
+        }
+    }
+
+    void giveUp(long now) {
+        state = State.BOUNCED;
+        content = "";
+        dueAt = now;
+        if (fault.isEmpty()) {
+            fault = "not sent within " + TRIED_FOR.toDays() + " days";
+        }
     }
 }

@@ -5,8 +5,12 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 import org.hibernate.query.SelectionQuery;
 
@@ -49,14 +53,80 @@ public class QueuedMailRepository {
         session.persist(queuedMail);
     }
 
-    Optional<QueuedMail> firstDue(QueuedMail.State state, long now) {
-        SelectionQuery<QueuedMail> first = session.createQuery(
-                        "from QueuedMail m where m.state = :state and m.dueAt <= :now order by m.dueAt",
+    Optional<QueuedMail> lockFirstHeld(long now) {
+        return lockFirst(session.createQuery(
+                        "from QueuedMail m where m.state = :held and m.dueAt <= :now order by m.dueAt",
                         QueuedMail.class)
-                .setParameter("state", state)
-                .setParameter("now", now)
-                .setMaxResults(1);
-        return RowLocks.lockAll(session, QueuedMail.class, first).stream().findFirst();
+                .setParameter("held", QueuedMail.State.HELD)
+                .setParameter("now", now));
+    }
+
+    Optional<QueuedMail> lockFirstDue(MailRate.DueLane due, long now) {
+        return lockFirst(session.createQuery(
+                        "from QueuedMail m where m.state = :waiting and m.lane = :lane and m.senderId = :sender and m.dueAt <= :now order by m.dueAt",
+                        QueuedMail.class)
+                .setParameter("waiting", QueuedMail.State.WAITING)
+                .setParameter("lane", due.lane())
+                .setParameter("sender", due.senderId())
+                .setParameter("now", now));
+    }
+
+    private Optional<QueuedMail> lockFirst(SelectionQuery<QueuedMail> query) {
+        return RowLocks.lockAll(session, QueuedMail.class, query.setMaxResults(1)).stream()
+                .findFirst();
+    }
+
+    /** Some of the letters that have waited too long, and that no web node is sending. */
+    List<QueuedMail> lockOverdue(long now) {
+        return RowLocks.lockAll(
+                session,
+                QueuedMail.class,
+                session.createQuery(
+                                "from QueuedMail m where m.state = :waiting and m.createdAt <= :created and m.dueAt <= :now order by m.createdAt",
+                                QueuedMail.class)
+                        .setParameter("waiting", QueuedMail.State.WAITING)
+                        .setParameter("created", now - QueuedMail.TRIED_FOR.toMillis())
+                        .setParameter("now", now)
+                        .setMaxResults(ROWS_MAX));
+    }
+
+    List<MailRate.DueLane> dueLanes(long now) {
+        return Sql.of(
+                        "SELECT sender_id, lane FROM queued_mail WHERE state = 'WAITING' GROUP BY state, lane, sender_id HAVING MIN(due_at) <= ?",
+                        now)
+                .list(session, MailRate.DueLane.class);
+    }
+
+    long countTriedSince(long since) {
+        return Sql.of("SELECT COUNT(*) FROM queued_mail WHERE tried_at > ?", since)
+                .number(session);
+    }
+
+    /** By the lane's name. */
+    Map<String, Long> countDue(String senderId, long now) {
+        return Sql.of(
+                        "SELECT lane, COUNT(*) FROM queued_mail WHERE state = 'WAITING' AND lane IN (?) AND sender_id = ? AND due_at <= ? GROUP BY lane",
+                        Stream.of(MailLane.values()).map(Enum::name).toList(),
+                        senderId,
+                        now)
+                .sums(session);
+    }
+
+    Map<String, QueuedMail.State> states(Collection<String> ids) {
+        return Sql.of("SELECT id, state FROM queued_mail WHERE id IN (?)", ids)
+                .list(session, row -> Map.entry(row.getString("id"), QueuedMail.State.valueOf(row.getString("state"))))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    MailWorker.Dropped droppedSince(long since) {
+        Sql dropped = Sql.of("FROM queued_mail WHERE state = 'BOUNCED' AND due_at > ?", since);
+        return Sql.of(
+                        "SELECT COUNT(*) AS letters, COALESCE((SELECT fault ? ORDER BY due_at DESC LIMIT 1), '') AS fault ?",
+                        dropped,
+                        dropped)
+                .list(session, MailWorker.Dropped.class)
+                .getFirst();
     }
 
     List<QueuedMail> heldFor(String address, String organisationId) {

@@ -24,18 +24,21 @@ public final class SmtpTransport implements MailTransport {
 
     /**
      * @param server smtp://host[:port] or smtps://host[:port]
+     * @param site the public address, whose host name it greets with
      * @param user "" for a server that wants no login
      */
-    public SmtpTransport(URI server, String user, String password) {
-        this(server, user, password, Optional.empty());
+    public SmtpTransport(URI server, URI site, String user, String password) {
+        this(server, site, user, password, Optional.empty());
     }
 
     /** @param tokens for XOAUTH2, in place of the password */
-    public SmtpTransport(URI server, String user, String password, Optional<MailOAuthTokens> tokens) {
+    public SmtpTransport(URI server, URI site, String user, String password, Optional<MailOAuthTokens> tokens) {
         this.properties = properties(server);
         this.user = user;
         this.password = password;
         this.tokens = tokens;
+        // the library's default is the machine's name, which in a container is too short for many servers
+        properties.setProperty("mail.smtp.localhost", greetingName(site.getHost()));
         if (tokens.isPresent()) {
             properties.setProperty("mail.smtp.auth.mechanisms", "XOAUTH2");
         }
@@ -45,6 +48,14 @@ public final class SmtpTransport implements MailTransport {
             properties.setProperty("mail.smtp.ssl.trust", "*");
             properties.setProperty("mail.smtp.ssl.checkserveridentity", "false");
         }
+    }
+
+    /** An IP address is written as an address literal (RFC 5321, section 4.1.3). */
+    private static String greetingName(String host) {
+        if (host.startsWith("[")) {
+            return host.replace("[", "[IPv6:");
+        }
+        return host.matches("[0-9.]+") ? "[" + host + "]" : host;
     }
 
     private static boolean isLocal(URI server) {

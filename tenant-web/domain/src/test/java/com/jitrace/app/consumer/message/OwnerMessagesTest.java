@@ -15,6 +15,7 @@ import com.jitrace.app.consumer.push.TestPushService.Device;
 import com.jitrace.app.consumer.service.AfterSalesRefusal;
 import com.jitrace.app.consumer.service.ItemServiceBookEntry;
 import com.jitrace.app.consumer.service.ServiceBookService;
+import com.jitrace.app.organisation.mail.MailLane;
 import com.jitrace.app.organisation.mail.SmtpServer;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -31,6 +32,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -127,7 +129,7 @@ class OwnerMessagesTest {
                         channel.brand().id(),
                         () -> APPLICATION
                                 .the(OwnerMessageRepository.class)
-                                .take(APPLICATION.clock().millis()));
+                                .take(APPLICATION.clock().millis(), Map.of()));
         messages.send();
         assertThat(phone.take()).isEmpty();
         lift(items(1, 1));
@@ -195,7 +197,58 @@ class OwnerMessagesTest {
                 .isEqualTo(2);
         assertThat(ownerMailConfirmationService.answer(token, MailChoice.CONFIRM))
                 .isEqualTo(OwnerRequestRefusalReason.MAIL_LINK.answer());
+        messages.sendAfter(Duration.ofSeconds(30));
         assertThat(messages.reach().mailed()).isEqualTo(2);
+    }
+
+    @Test
+    void anOwnerCountsAsReachedOnlyWhenTheMailServerHasAcceptedTheLetter() throws Exception {
+        SmtpServer server = APPLICATION.the(SmtpServer.class);
+        String closed = "closed." + address;
+        confirmMail(owner, address);
+        confirmMail(ownerOf(1), closed);
+        server.closeMailbox(closed);
+        messages.approve(messages.askToRecall(items(0, 1)));
+        server.down(true);
+        try {
+            messages.send();
+            messages.sendAfter(Duration.ofSeconds(30));
+            assertThat(messages.reach()).isEqualTo(new RecallOwnerCounts(2, 0, 0, 2, 0));
+        } finally {
+            server.down(false);
+        }
+        messages.sendAfter(Duration.ofMinutes(5));
+        messages.sendAfter(Duration.ofMinutes(2));
+        assertThat(messages.reach()).isEqualTo(new RecallOwnerCounts(2, 0, 1, 0, 1));
+    }
+
+    @Test
+    void lettersForWhichTheMailQueueHasNoRoomStayBehindAndHoldUpNoPush() throws Exception {
+        confirmMail(owner, address);
+        confirmMail(ownerOf(1), "second." + address);
+        messages.phoneOf(Language.ENGLISH, ownerOf(2));
+        messages.approve(messages.askToRecall(items(0, 2)));
+        List<DueOwnerMessage> taken = APPLICATION
+                .the(Databases.class)
+                .inTransaction(
+                        channel.brand().id(),
+                        () -> APPLICATION
+                                .the(OwnerMessageRepository.class)
+                                .take(APPLICATION.clock().millis(), Map.of(MailLane.RECALL, 1L, MailLane.NEWS, 9L)));
+        assertThat(taken)
+                .extracting(message -> message.to().medium())
+                .containsExactlyInAnyOrder(OwnerContact.Medium.PUSH, OwnerContact.Medium.MAIL);
+        messages.sendAfter(Duration.ofMinutes(4));
+        messages.sendAfter(Duration.ofMinutes(1));
+        assertThat(messages.reach()).isEqualTo(new RecallOwnerCounts(3, 1, 2, 0, 0));
+    }
+
+    private void confirmMail(TestOwner who, String mailbox) throws MessagingException, IOException {
+        done(giveMail(who, mailbox + SECRET));
+        messages.send();
+        String letter = APPLICATION.the(SmtpServer.class).plainTextsTo(mailbox).getFirst();
+        done(ownerMailConfirmationService.answer(
+                letter.replaceFirst("(?s).*#mail/", "").strip(), MailChoice.CONFIRM));
     }
 
     @Test

@@ -2,11 +2,8 @@ package com.jitrace.app.organisation.mail;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.organisation.key.SecretSealer;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestReceiver;
-import com.jitrace.app.text.Language;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -27,9 +24,8 @@ class MailFaultsIT {
     private final TestReceiver provider = new TestReceiver();
 
     @BeforeEach
-    void sendWhatOthersLeft() {
-        APPLICATION.clock().move(Duration.ofDays(1));
-        APPLICATION.the(MailWorker.class).round();
+    void forgetWhatOthersLeft() {
+        TestMail.emptyTheQueue();
     }
 
     @AfterEach
@@ -44,11 +40,20 @@ class MailFaultsIT {
         "RCPT, 550 5.2.1 Mailbox disabled, 0",
         "DATA, 554 5.7.1 Message looks like spam, 0",
         "DATA, 451 4.3.0 Queue file write error, 1",
+        "RCPT, 504 5.5.2 <4f2a9c>: Helo command rejected: need fully-qualified hostname, 1",
+        "RCPT, 554 Reject by behaviour spam at Rcpt State ANTISPAM_BAT: too frequently sending, 1",
+        "DATA, 554 Reject by behaviour spamANTISPAM_BAT: too frequently sending, 1",
+        "RCPT, 550 5.1.0 <trace@test.example>: Sender address rejected: User unknown in local recipient table, 1",
+        "RCPT, 550 words that nobody has seen before, 1",
+        "DATA, 554 Transaction failed, 1",
+        "RCPT, 450 4.1.1 User unknown, 1",
+        "RCPT, 550 5.1.1 <faults@post.example>: User unknown in relay recipient table, 0",
+        "DATA, 552 5.3.4 Error: message file too big, 0",
         "DATA, 554 5.2.252 SendAsDenied, 1",
         "DATA, 550 5.4.5 Daily user sending limit exceeded, 1"
     })
     void aLetterIsGivenUpOnlyForItsOwnFault(String step, String answer, int delivered) {
-        MailWorker mailWorker = through(new SmtpTransport(server.url(), "", ""));
+        MailWorker mailWorker = through(new SmtpTransport(server.url(), TestMail.SITE, "", ""));
         server.refuse(step, answer);
         add(1);
         mailWorker.round();
@@ -56,11 +61,27 @@ class MailFaultsIT {
         APPLICATION.clock().move(Duration.ofMinutes(2));
         mailWorker.round();
         assertThat(server.to(ADDRESS)).hasSize(delivered);
+        assertThat(mailWorker.dropped())
+                .isEqualTo(
+                        delivered == 1
+                                ? new MailWorker.Dropped(0, "")
+                                : new MailWorker.Dropped(1, answer.replace(ADDRESS, "…")));
+    }
+
+    @Test
+    void aLetterThatNeverGotItsTurnIsGivenUpAndCountedForADay() {
+        MailWorker mailWorker = through(new SmtpTransport(server.url(), TestMail.SITE, "", ""));
+        add(1);
+        APPLICATION.clock().move(QueuedMail.TRIED_FOR);
+        mailWorker.round();
+        assertThat(mailWorker.dropped()).isEqualTo(new MailWorker.Dropped(1, "not sent within 28 days"));
+        APPLICATION.clock().move(Duration.ofDays(1));
+        assertThat(mailWorker.dropped().letters()).isZero();
     }
 
     @Test
     void aRefusedLoginPausesAllLettersAndAWeekOfItLosesNone() {
-        MailWorker mailWorker = through(new SmtpTransport(server.url(), "trace", "outdated"));
+        MailWorker mailWorker = through(new SmtpTransport(server.url(), TestMail.SITE, "trace", "outdated"));
         add(10);
         for (int round = 0; round < 10; round++) {
             mailWorker.round();
@@ -72,7 +93,8 @@ class MailFaultsIT {
                 .isEqualTo(new MailWorker.Backlog(10, Duration.ofDays(7), "535 wrong password"));
 
         APPLICATION.clock().move(Duration.ofMinutes(30));
-        through(new SmtpTransport(server.url(), "trace", SmtpServer.PASSWORD)).round();
+        through(new SmtpTransport(server.url(), TestMail.SITE, "trace", SmtpServer.PASSWORD))
+                .round();
         assertThat(server.to(ADDRESS)).hasSize(10);
     }
 
@@ -149,27 +171,18 @@ class MailFaultsIT {
                 scope,
                 refreshToken);
         return through(new SmtpTransport(
-                server.url(), "trace", "", Optional.of(new MailOAuthTokens(client, APPLICATION.clock()))));
+                server.url(),
+                TestMail.SITE,
+                "trace",
+                "",
+                Optional.of(new MailOAuthTokens(client, APPLICATION.clock()))));
     }
 
     private static MailWorker through(MailTransport transport) {
-        return new MailWorker(
-                APPLICATION.the(Databases.class),
-                APPLICATION.the(MailQueue.class),
-                new MailSettings("https://id.test.example", "trace@test.example", Optional.of(transport)),
-                APPLICATION.the(SecretSealer.class),
-                APPLICATION.clock(),
-                APPLICATION.the(QueuedMailRepository.class));
+        return TestMail.node(transport, MailRate.UNLIMITED);
     }
 
     private static void add(int letters) {
-        MailContent letter =
-                MailContent.of(new MailRecipient(ADDRESS, Language.ENGLISH), "password", "/console/", "someone");
-        APPLICATION.the(Databases.class).inControlTransaction(() -> {
-            for (int i = 0; i < letters; i++) {
-                APPLICATION.the(MailQueue.class).add("f".repeat(32), letter);
-            }
-            return true;
-        });
+        TestMail.addPasswordLinks(ADDRESS, letters);
     }
 }

@@ -20,7 +20,6 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.event.StoredEvent;
-import com.jitrace.app.organisation.key.SecretSealer;
 import com.jitrace.app.organisation.notification.NewNotification;
 import com.jitrace.app.organisation.notification.NotificationCreator;
 import com.jitrace.app.organisation.notification.NotificationMailTask;
@@ -41,7 +40,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
@@ -278,15 +276,7 @@ class MailIT {
     void aDemoWritesFiles(@TempDir Path folder) throws IOException {
         mailWorker.round();
         mailInvitation("demo@post.example", Language.ENGLISH);
-        new MailWorker(
-                        APPLICATION.the(Databases.class),
-                        APPLICATION.the(MailQueue.class),
-                        new MailSettings(
-                                "https://id.test.example", "a@demo.invalid", Optional.of(MailTransport.into(folder))),
-                        APPLICATION.the(SecretSealer.class),
-                        APPLICATION.clock(),
-                        APPLICATION.the(QueuedMailRepository.class))
-                .round();
+        TestMail.node(MailTransport.into(folder), MailRate.UNLIMITED).round();
         try (Stream<Path> files = Files.list(folder)) {
             assertThat(read(Files.readString(files.findFirst().orElseThrow())).plain())
                     .contains("demo@post.example");

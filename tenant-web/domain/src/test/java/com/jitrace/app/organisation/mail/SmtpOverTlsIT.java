@@ -60,7 +60,7 @@ class SmtpOverTlsIT {
         message.setFrom("trace@post.example");
         message.setRecipients(Message.RecipientType.TO, "reader@post.example");
         message.setText("over TLS");
-        new SmtpTransport(server, "trace", password).send(message);
+        new SmtpTransport(server, URI.create("https://id.test.example"), "trace", password).send(message);
     }
 
     private static SSLContext selfSigned(Path file) throws Exception {

@@ -33,6 +33,7 @@ public final class SmtpServer implements AutoCloseable {
 
     private final ServerSocket socket;
     private final List<Map.Entry<String, String>> received = new CopyOnWriteArrayList<>();
+    private final List<String> closed = new CopyOnWriteArrayList<>();
     private volatile boolean down;
     private volatile String refusal = "";
     private volatile String refusedStep = "RCPT";
@@ -59,6 +60,10 @@ public final class SmtpServer implements AutoCloseable {
     /** While it is down it hangs up without a word. */
     public void down(boolean now) {
         down = now;
+    }
+
+    public void closeMailbox(String address) {
+        closed.add("RCPT TO:<" + address + ">");
     }
 
     /** Answers each recipient with this line; "" ends that. */
@@ -121,7 +126,8 @@ public final class SmtpServer implements AutoCloseable {
         String to = "";
         for (String line = in.readLine(); line != null && !line.equals("QUIT"); line = in.readLine()) {
             boolean refused = line.startsWith(refusedStep) && !refusal.isEmpty();
-            String answer = line.startsWith("RCPT TO:<unknown") ? "550 no such mailbox" : "250 ok";
+            String answer =
+                    line.startsWith("RCPT TO:<unknown") || closed.contains(line) ? "550 no such mailbox" : "250 ok";
             if (line.startsWith("EHLO")) {
                 answer = "250-test\r\n250 " + (startTls.isPresent() && !upgraded ? "STARTTLS" : "AUTH PLAIN XOAUTH2");
             } else if (line.equals("STARTTLS")) {

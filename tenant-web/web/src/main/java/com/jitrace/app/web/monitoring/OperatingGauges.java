@@ -63,6 +63,12 @@ class OperatingGauges implements MetricSource {
                 "jitrace_mail_lag_seconds",
                 "Age of the oldest letter that has not left",
                 () -> backlog.get().map(found -> found.oldest().toSeconds()));
+        TimeLimitedMetricReader<MailWorker.Dropped> dropped = new TimeLimitedMetricReader<>(mailWorker::dropped);
+        gauge(
+                registry,
+                "jitrace_mail_dropped",
+                "Letters that were given up in the last 24 hours",
+                () -> dropped.get().map(MailWorker.Dropped::letters));
     }
 
     private static void gauge(PrometheusRegistry registry, String name, String help, Supplier<Optional<Long>> value) {

@@ -51,6 +51,18 @@ class OperatingFaultTodoSource implements TodoSource {
                     consolePageContext.say("operating.mail-waits", backlog.letters(), backlog.fault()),
                     "/console/mail.xhtml",
                     true));
+        } else if (backlog.oldest().compareTo(MAIL_LATE_AFTER) > 0) {
+            all.add(new Todo(
+                    consolePageContext.say("operating.mail-slow", backlog.letters()),
+                    "/manual/docs/operate/mail.md#the-providers-rate",
+                    false));
+        }
+        MailWorker.Dropped dropped = mailWorker.dropped();
+        if (dropped.letters() > 0) {
+            all.add(new Todo(
+                    consolePageContext.say("operating.mail-dropped", dropped.letters(), dropped.fault()),
+                    "/manual/docs/operate/mail.md#when-a-message-is-refused",
+                    false));
         }
         return all;
     }

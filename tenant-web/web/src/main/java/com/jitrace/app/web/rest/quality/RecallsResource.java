@@ -127,7 +127,7 @@ public class RecallsResource {
             @Schema(description = "A push service has accepted the message")
             long pushed,
 
-            @Schema(description = "Not pushed, but put into the mail queue")
+            @Schema(description = "Not pushed, but accepted by the mail server")
             long mailed,
 
             long waiting,
