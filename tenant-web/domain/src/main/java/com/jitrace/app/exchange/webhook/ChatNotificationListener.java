@@ -53,10 +53,16 @@ class ChatNotificationListener implements NotificationListener {
 
     NewWebhookMessage test(String webhook, ChatSettings chat, String key) {
         return message(
-                WebhookMessageRepository.TEST,
-                key,
-                Texts.in(chat.language()).say("webhook.chat-test"),
-                "/console/connections.xhtml?id=" + webhook);
+                WebhookMessageRepository.TEST, key, Texts.in(chat.language()).say("webhook.chat-test"), page(webhook));
+    }
+
+    NewWebhookMessage keepAlive(String webhook, ChatSettings chat, String key) {
+        return message(
+                "webhook.keep-alive", key, Texts.in(chat.language()).say("webhook.chat-keep-alive"), page(webhook));
+    }
+
+    private static String page(String webhook) {
+        return "/console/connections.xhtml?id=" + webhook;
     }
 
     /** A group can admit only messages with a keyword, so each has the same first word. A partner's words cannot begin a line of their own. */

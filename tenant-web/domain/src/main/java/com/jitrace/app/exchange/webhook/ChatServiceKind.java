@@ -89,7 +89,9 @@ public enum ChatServiceKind {
         return switch (this) {
             case SLACK, TEAMS -> Optional.empty();
             case WECOM -> Optional.of(Duration.ofMinutes(1)).filter(pause -> hasCode(answer, 45_009));
-            case DINGTALK -> Optional.of(Duration.ofMinutes(10)).filter(pause -> hasCode(answer, 130_101));
+            case DINGTALK ->
+                Optional.of(Duration.ofMinutes(10))
+                        .filter(pause -> hasCode(answer, 130_101) || hasCode(answer, 410_100));
             case FEISHU -> Optional.of(Duration.ofMinutes(1)).filter(pause -> hasCode(answer, 11_232));
         };
     }

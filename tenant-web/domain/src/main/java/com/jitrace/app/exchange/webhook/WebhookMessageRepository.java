@@ -18,8 +18,11 @@ class WebhookMessageRepository {
 
     private static final int ATTEMPTS_SHOWN_MAX = 20;
 
-    /** @param attempts that have failed since it was queued */
-    record Outgoing(String id, String body, Map<String, String> headers, int attempts) {}
+    /**
+     * @param attempts that have failed since it was queued
+     * @param failure of the last of those, or ""
+     */
+    record Outgoing(String id, String body, Map<String, String> headers, int attempts, String failure) {}
 
     private final Session session;
 
@@ -54,7 +57,8 @@ class WebhookMessageRepository {
     /** The next ones to send. */
     List<Outgoing> due(String webhook, long now, int rowsMax) {
         return Sql.of(
-                        "SELECT id, body, headers, attempts FROM webhook_message WHERE webhook_id = ? AND state = 'PENDING' AND due_at <= ? ORDER BY due_at, number LIMIT ?",
+                        "SELECT id, body, headers, attempts, COALESCE((SELECT failure FROM webhook_attempt a WHERE a.message_number = m.number AND m.attempts > 0 ORDER BY a.id DESC LIMIT 1), '') AS failure"
+                                + " FROM webhook_message m WHERE webhook_id = ? AND state = 'PENDING' AND due_at <= ? ORDER BY due_at, number LIMIT ?",
                         webhook,
                         now,
                         rowsMax)
@@ -64,7 +68,8 @@ class WebhookMessageRepository {
                                 row.getString("id"),
                                 row.getString("body"),
                                 headers(row.getString("headers")),
-                                row.getInt("attempts")));
+                                row.getInt("attempts"),
+                                row.getString("failure")));
     }
 
     void tried(String id, WebhookAttempt attempt, WebhookLogEntry.State state, long dueAt) {

@@ -24,6 +24,7 @@ class WebhookMessageSender {
     private static final Duration NOTIFIED_AFTER = Duration.ofMinutes(30);
     private static final int ANSWER_BYTES_MAX = 1_024;
     private static final int GONE = 410;
+    private static final String CHAT_REFUSED = "webhook.chat-refused";
 
     /** More than fit into one message of a chat. */
     private static final int MERGED_MAX = 50;
@@ -92,7 +93,7 @@ class WebhookMessageSender {
     /** Sends a message once and logs it; the webhook's state does not matter and does not change. */
     WebhookAttempt test(OrganisationId organisation, Webhook webhook, NewWebhookMessage message) {
         WebhookMessageRepository.Outgoing outgoing =
-                new WebhookMessageRepository.Outgoing(message.id(webhook.id()), message.body(), Map.of(), 0);
+                new WebhookMessageRepository.Outgoing(message.id(webhook.id()), message.body(), Map.of(), 0, "");
         WebhookAttempt attempt = post(databases.inTransaction(organisation, () -> call(webhook, List.of(outgoing))))
                 .attempt();
         return databases.inTransaction(organisation, () -> {
@@ -127,8 +128,14 @@ class WebhookMessageSender {
         }
         ChatCredentials chat =
                 chatCredentialStore.open(webhookRepository.find(webhook.id()).orElseThrow());
-        List<String> texts =
-                due.stream().map(WebhookMessageRepository.Outgoing::body).toList();
+        // a chat refuses a whole message for one link or phrase, so what it has refused is retried alone
+        long mergeable = due.stream()
+                .takeWhile(message -> !message.failure().equals(CHAT_REFUSED))
+                .count();
+        List<String> texts = due.stream()
+                .limit(Math.max(1, mergeable))
+                .map(WebhookMessageRepository.Outgoing::body)
+                .toList();
         int count = chat.fitting(texts);
         return new Call(
                 due.subList(0, count), chat.request(texts.subList(0, count), clock.instant()), Optional.of(chat));
@@ -143,7 +150,7 @@ class WebhookMessageSender {
                     call.chat().map(chat -> chat.withoutSecrets(answer.text())).orElseGet(answer::text);
             Optional<ChatServiceKind> format = call.chat().map(ChatCredentials::format);
             Optional<Duration> pause = format.flatMap(chat -> chat.askedPause(answer));
-            String refusal = format.filter(chat -> chat.refuses(answer)).isPresent() ? "webhook.chat-refused" : "";
+            String refusal = format.filter(chat -> chat.refuses(answer)).isPresent() ? CHAT_REFUSED : "";
             return new Tried(
                     new WebhookAttempt(
                             at,

@@ -59,6 +59,14 @@ public interface WebhookRepository {
                 .sums(session());
     }
 
+    /** When each Teams chat that is on last had a message, or was added, by its id. */
+    default Map<String, Long> lastUseOfTeamsChats() {
+        return Sql.of(
+                        "SELECT id, GREATEST(created_at, delivered_at, COALESCE((SELECT MAX(m.created_at) FROM webhook_message m WHERE m.webhook_id = w.id), 0))"
+                                + " FROM webhook w WHERE state = 'ON' AND chat_format = 'TEAMS'")
+                .sums(session());
+    }
+
     default long lockAndCount() {
         return Sql.of("SELECT COUNT(*) FROM webhook WHERE source IN ('EVENTS', 'NOTIFICATIONS') FOR UPDATE")
                 .number(session());

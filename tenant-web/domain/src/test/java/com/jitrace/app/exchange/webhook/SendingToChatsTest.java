@@ -116,6 +116,60 @@ class SendingToChatsTest {
     }
 
     @Test
+    void dingTalksOtherCodeForTooFastPausesToo() {
+        TestChat chat = add(ChatServiceKind.DINGTALK, Language.ENGLISH);
+        chat.dingTalkTooFastCode = 410_100;
+        chat.tooFast = true;
+        tell("first");
+        APPLICATION.sendWebhooks();
+        chat.tooFast = false;
+
+        pass(Duration.ofMinutes(10).minusSeconds(1));
+        assertThat(chat.calls()).isEqualTo(1);
+        pass(Duration.ofSeconds(1));
+        assertThat(chat.take()).singleElement().asString().contains("first");
+    }
+
+    @Test
+    void aRefusedSentenceDoesNotTakeItsNeighboursAlong() {
+        TestChat chat = add(ChatServiceKind.DINGTALK, Language.ENGLISH);
+        List.of("before", TestChat.UNSAFE_LINK, "after").forEach(SendingToChatsTest::tell);
+        APPLICATION.sendWebhooks();
+        assertThat(chat.calls()).isEqualTo(1);
+
+        tell("later");
+        for (int turn = 0; turn < 4; turn++) {
+            pass(Duration.ofSeconds(6));
+        }
+
+        assertThat(String.join("\n", chat.take())).contains("before", "after", "later");
+        assertThat(states()).containsOnlyOnce(WebhookLogEntry.State.PENDING);
+    }
+
+    @Test
+    void aQuietTeamsChatGetsASignOfLifeAfterFourWeeks() {
+        TestChat slack = add(ChatServiceKind.SLACK, Language.ENGLISH);
+        TestChat teams = add(ChatServiceKind.TEAMS, Language.ENGLISH);
+        passWithUpkeep(Duration.ofDays(2));
+        tell("L12");
+        APPLICATION.sendWebhooks();
+        teams.take();
+
+        passWithUpkeep(Duration.ofDays(27));
+        assertThat(teams.take()).isEmpty();
+        passWithUpkeep(Duration.ofDays(1));
+        passWithUpkeep(Duration.ofHours(1));
+        assertThat(teams.take()).singleElement().asString().contains("still connected");
+        assertThat(slack.calls()).isEqualTo(1);
+    }
+
+    private static void passWithUpkeep(Duration time) {
+        APPLICATION.clock().move(time);
+        APPLICATION.upkeep();
+        APPLICATION.sendWebhooks();
+    }
+
+    @Test
     void aBacklogIsMergedInItsOrderAndPaced() {
         TestChat chat = add(ChatServiceKind.WECOM, Language.CHINESE);
         List<String> lots =

@@ -244,7 +244,8 @@ class SendingWebhooksTest {
                         BRAND.id(),
                         () -> webhookSecretStore.signed(
                                 webhook,
-                                new WebhookMessageRepository.Outgoing("msg_1", "{\"name\":\"葡萄酒\"}", Map.of(), 0))));
+                                new WebhookMessageRepository.Outgoing(
+                                        "msg_1", "{\"name\":\"葡萄酒\"}", Map.of(), 0, ""))));
         Call call = receiver.take().getFirst();
 
         var library = new com.standardwebhooks.Webhook(hook.secret());

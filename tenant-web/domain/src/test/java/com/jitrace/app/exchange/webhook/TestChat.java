@@ -21,11 +21,13 @@ import java.util.stream.Collectors;
 final class TestChat implements AutoCloseable {
     static final String TOKEN = "693a91f6-7f2c-4bc4-97a0-0ec2sifa5aaa";
     static final String SECRET = "SEC0123456789abcdef";
+    static final String UNSAFE_LINK = "unsafe.example";
     private static final int WECOM_BYTES_MAX = 2_048;
 
     final ChatServiceKind format;
     volatile boolean tooFast;
     volatile String token = TOKEN;
+    volatile int dingTalkTooFastCode = 130_101;
     private final Clock clock;
     private final TestReceiver receiver = new TestReceiver();
     private final List<String> shown = new CopyOnWriteArrayList<>();
@@ -103,7 +105,7 @@ final class TestChat implements AutoCloseable {
         return switch (format) {
             case SLACK, TEAMS -> new Answer(429, "rate_limited");
             case WECOM -> coded(45_009, "api freq out of limit");
-            case DINGTALK -> coded(130_101, "send too fast, exceed 20 times per minute");
+            case DINGTALK -> coded(dingTalkTooFastCode, "send too fast, exceed 20 times per minute");
             case FEISHU -> coded(11_232, "frequency limited");
         };
     }
@@ -125,6 +127,9 @@ final class TestChat implements AutoCloseable {
         };
         if (format == ChatServiceKind.WECOM && text.getBytes(StandardCharsets.UTF_8).length > WECOM_BYTES_MAX) {
             return coded(40_058, "content exceed max length");
+        }
+        if (format == ChatServiceKind.DINGTALK && text.contains(UNSAFE_LINK)) {
+            return coded(430_101, "含有不安全的外链");
         }
         shown.add(text);
         return switch (format) {
