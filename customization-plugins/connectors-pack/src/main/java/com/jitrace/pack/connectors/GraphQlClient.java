@@ -3,31 +3,23 @@ package com.jitrace.pack.connectors;
 import com.jitrace.spi.connector.ConnectorFault;
 import com.jitrace.spi.connector.Conversation;
 import java.util.Map;
-import java.util.function.Predicate;
 
 /** Requests to a GraphQL server, which reports its errors with the status 200. */
 final class GraphQlClient {
     private GraphQlClient() {}
 
+    /** The answer's data; any error is a fault. */
     static Conversation<ExternalJsonValue> ask(
             String path, Map<String, String> headers, String query, Map<String, ?> variables) {
-        return ask(path, headers, query, variables, error -> false);
+        return post(path, headers, query, variables)
+                .map(answer -> withoutErrors(answer, "errors").required("data"));
     }
 
-    /** @param harmless an error about a field that the caller can do without */
-    static Conversation<ExternalJsonValue> ask(
-            String path,
-            Map<String, String> headers,
-            String query,
-            Map<String, ?> variables,
-            Predicate<ExternalJsonValue> harmless) {
+    /** The whole answer, for a caller that judges the errors itself. */
+    static Conversation<ExternalJsonValue> post(
+            String path, Map<String, String> headers, String query, Map<String, ?> variables) {
         return Conversation.call(path, headers, ExternalJsonValue.write(Map.of("query", query, "variables", variables)))
-                .map(ExternalJsonValue::parse)
-                .map(answer -> answer.at("errors").at(0).has("path")
-                                && answer.at("errors").list().stream().allMatch(harmless)
-                        ? answer
-                        : withoutErrors(answer, "errors"))
-                .map(answer -> answer.required("data"));
+                .map(ExternalJsonValue::parse);
     }
 
     static ExternalJsonValue withoutErrors(ExternalJsonValue answer, String field) {

@@ -1,5 +1,6 @@
 package com.jitrace.pack.connectors;
 
+import com.jitrace.spi.connector.ConnectorFault;
 import com.jitrace.spi.connector.Conversation;
 import java.util.Map;
 
@@ -30,15 +31,29 @@ record ShopifyAdminApi(Map<String, String> headers) {
         return token.map(value -> new ShopifyAdminApi(Map.of("X-Shopify-Access-Token", value)));
     }
 
-    /** The Basic plan hides most of a buyer's address from a merchant's own app, and each hidden field is an error. */
     Conversation<ExternalJsonValue> ask(String query, Map<String, ?> variables) {
-        return GraphQlClient.ask(
-                PATH,
-                headers,
-                query,
-                variables,
-                error -> error.has("path")
-                        && error.at("path").list().stream()
-                                .anyMatch(step -> step.text().equals("shippingAddress")));
+        return GraphQlClient.post(PATH, headers, query, variables).map(answer -> {
+            if (answer.at("errors").at(0).has("message")) {
+                answer.at("errors").list().stream()
+                        .filter(error -> !isAboutAddress(error))
+                        .findFirst()
+                        .ifPresent(error -> {
+                            throw fault(error.text("message"));
+                        });
+            }
+            return answer.required("data");
+        });
+    }
+
+    /** Without level 2 of protected customer data each field of an address is an error. The order's receipt then says that its region is missing. */
+    private static boolean isAboutAddress(ExternalJsonValue error) {
+        return error.has("path")
+                && error.at("path").list().stream().anyMatch(step -> step.text().equals("shippingAddress"));
+    }
+
+    /** A missing scope has the same error code, so only the words tell the two apart. */
+    private static ConnectorFault fault(String message) {
+        return new ConnectorFault(
+                message.contains("not approved to access") ? "fault.shopify-customer-data" : "fault.refused", message);
     }
 }

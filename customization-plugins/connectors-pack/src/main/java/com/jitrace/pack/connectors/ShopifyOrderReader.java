@@ -15,7 +15,7 @@ record ShopifyOrderReader(ShopifyAdminApi api) {
     /** A query may cost 1,000 points, and each line that it could return costs up to one. */
     private static final String ORDERS = """
             query ($filter: String!, $after: String) {
-              orders(first: 8, after: $after, query: $filter, sortKey: ID) {
+              orders(first: 8, after: $after, query: $filter, sortKey: UPDATED_AT) {
                 pageInfo { hasNextPage endCursor }
                 nodes {
                   id legacyResourceId name updatedAt cancelledAt closed test displayFinancialStatus displayFulfillmentStatus
@@ -32,9 +32,16 @@ record ShopifyOrderReader(ShopifyAdminApi api) {
               }
             }""";
 
+    /** A route stores its cursor, which is valid only for the sorting that made it. With any other the round begins again. */
+    private static final String SORTING = "UPDATED_AT ";
+
     Conversation<PollPage> page(Instant since, String cursor) {
         String filter = "updated_at:>='" + since.truncatedTo(ChronoUnit.SECONDS) + "'";
-        return api.ask(ORDERS, cursor.isEmpty() ? Map.of("filter", filter) : Map.of("filter", filter, "after", cursor))
+        return api.ask(
+                        ORDERS,
+                        cursor.startsWith(SORTING)
+                                ? Map.of("filter", filter, "after", cursor.substring(SORTING.length()))
+                                : Map.of("filter", filter))
                 .then(data -> read(data.required("orders")));
     }
 
@@ -50,8 +57,8 @@ record ShopifyOrderReader(ShopifyAdminApi api) {
                 .map(row -> row.time("updatedAt"))
                 .max(Comparator.naturalOrder())
                 .orElse(Instant.EPOCH);
-        return orders.map(
-                all -> new PollPage(all, rows.size(), newest, !next(page).isEmpty(), next(page)));
+        boolean more = !next(page).isEmpty();
+        return orders.map(all -> new PollPage(all, rows.size(), newest, more, more ? SORTING + next(page) : ""));
     }
 
     private Conversation<List<ExternalJsonValue>> lines(String order, ExternalJsonValue page) {

@@ -152,8 +152,15 @@ public class ShopOrderIntake {
         }
         // a cancellation is kept even without products, because the order's first message may come after it
         boolean skipped = known.isEmpty() && products.isEmpty() && !order.cancelled();
+        List<IntegrationRouteFault> notes = new ArrayList<>(leftOut);
+        if (sold.isEmpty()
+                && !products.isEmpty()
+                && !order.cancelled()
+                && order.destination().province().isEmpty()) {
+            notes.add(IntegrationRouteFault.of("routes.order-no-region"));
+        }
         return RouteDocumentResult.of(
-                skipped ? RouteDocumentResult.State.SKIPPED : RouteDocumentResult.State.ACCEPTED, (int) items, leftOut);
+                skipped ? RouteDocumentResult.State.SKIPPED : RouteDocumentResult.State.ACCEPTED, (int) items, notes);
     }
 
     private static Map<String, Integer> quantities(List<ShopOrder.OrderedProduct> products) {

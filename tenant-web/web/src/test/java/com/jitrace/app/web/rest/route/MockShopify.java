@@ -14,6 +14,13 @@ final class MockShopify {
     private static final Body HIDDEN = Body.of("message", "This app is not approved to use the province field.")
             .and("path", List.of("orders", "nodes", "shippingAddress", "province"));
 
+    private static final Body NOT_APPROVED = Body.of("message", "This app is not approved to access the Order object.")
+            .and("path", List.of("orders"))
+            .and("extensions", Body.of("code", "ACCESS_DENIED"));
+
+    /** Of protected customer data: 1 opens orders, and 2 their addresses. The province is always hidden. */
+    volatile int approvedLevel = 2;
+
     private final String sku;
     private final AtomicInteger day = new AtomicInteger();
 
@@ -39,6 +46,15 @@ final class MockShopify {
                             .and("expires_in", 86_399)
                             .json()
                             .toString());
+        } else if (approvedLevel == 0) {
+            JsonPeer.answer(
+                    exchange, Body.of("errors", List.of(NOT_APPROVED)).json().toString());
+        } else if (isSortedByAnotherField(asked)) {
+            JsonPeer.answer(
+                    exchange,
+                    Body.of("errors", List.of(Body.of("message", "Timeout")))
+                            .json()
+                            .toString());
         } else if (call.header("x-shopify-access-token").equals(token)) {
             JsonPeer.answer(
                     exchange,
@@ -49,6 +65,12 @@ final class MockShopify {
         } else {
             exchange.sendResponseHeaders(401, -1);
         }
+    }
+
+    /** In a large store such a search can fail. */
+    private static boolean isSortedByAnotherField(JsonObject asked) {
+        return asked.getJsonObject("variables").getString("filter", "").startsWith("updated_at:")
+                && !asked.getString("query").contains("sortKey: UPDATED_AT");
     }
 
     private Body data(JsonObject variables) {
@@ -62,13 +84,17 @@ final class MockShopify {
         };
     }
 
-    private static Body order(int id, String status) {
+    private Body order(int id, String status) {
         return Body.of("id", "gid://shopify/Order/" + id)
                 .and("legacyResourceId", String.valueOf(id))
                 .and("name", "#" + id)
                 .and("updatedAt", "2026-06-01T08:00:00Z")
                 .and("displayFulfillmentStatus", status)
-                .and("shippingAddress", Body.of("countryCodeV2", "DE").and("city", "Hamburg"));
+                .and(
+                        "shippingAddress",
+                        approvedLevel == 2
+                                ? Body.of("countryCodeV2", "DE").and("city", "Hamburg")
+                                : Body.of("countryCodeV2", "DE"));
     }
 
     private Body lines(String next) {

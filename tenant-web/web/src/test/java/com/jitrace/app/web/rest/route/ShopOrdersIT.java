@@ -186,6 +186,24 @@ class ShopOrdersIT {
         }
     }
 
+    @Test
+    void anAppWithoutProtectedCustomerDataIsToldWhichLevelItLacks() {
+        MockShopify store = new MockShopify(wine.gtin());
+        shopify.answerBy(exchange -> store.answer(exchange, shopify.take().getLast()));
+        Body app = Body.of("address", shopify.url())
+                .and("client-id", "app")
+                .and("client-secret", TestRoute.SECRET)
+                .and("since", "2026-01-01");
+        try (TestRoute route = TestRoute.of(BRAND.admin, "shopify", "HOOK", app)) {
+            store.approvedLevel = 0;
+            assertThat(route.run()).containsExactly("fault.shopify-customer-data");
+
+            store.approvedLevel = 1;
+            route.runToEnd();
+            assertThat(route.summary()).contains("#2002 ACCEPTED 2 [routes.order-no-region]");
+        }
+    }
+
     private Body version(String time, String sku, int quantity) {
         return order(MUNICH)
                 .and("updated_at", "2027-01-15T" + time)
