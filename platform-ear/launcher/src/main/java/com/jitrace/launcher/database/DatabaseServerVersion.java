@@ -5,7 +5,8 @@ import java.util.regex.Pattern;
 
 /** Product and version of a database server. */
 record DatabaseServerVersion(boolean mariaDb, int major, int minor) {
-    static final String NEEDED = "MySQL 8 or newer, or MariaDB 10.6 or newer";
+    /** Connector/J supports no older MySQL. */
+    static final String NEEDED = "MySQL 8.4 or newer, or MariaDB 10.6 or newer";
 
     /** MariaDB may write an older MySQL version in front of its own, as in {@code 5.5.5-10.11.6-MariaDB}. */
     private static final Pattern MARIADB = Pattern.compile("(\\d+)\\.(\\d+)\\.\\d+-MariaDB");
@@ -25,7 +26,7 @@ record DatabaseServerVersion(boolean mariaDb, int major, int minor) {
     }
 
     boolean isTooOld() {
-        return mariaDb ? major < 10 || major == 10 && minor < 6 : major < 8;
+        return isBefore(mariaDb ? new DatabaseServerVersion(true, 10, 6) : new DatabaseServerVersion(false, 8, 4));
     }
 
     boolean isBefore(DatabaseServerVersion other) {

@@ -128,7 +128,10 @@ record MariaDbProgram(Path executable, Path share, String number) {
         return DatabaseServerVersion.of(number + "-MariaDB");
     }
 
-    /** Connector/J asks a MySQL 8 for {@code transaction_isolation}, which MariaDB has from 11.1 on. */
+    /**
+     * Connector/J asks a MySQL 8 for {@code transaction_isolation}, which MariaDB has from 11.1 on. Both numbers are below the oldest MySQL that the
+     * driver supports, so run {@code InstalledDatabaseIT} with each new driver. Our own check reads the number of MariaDB.
+     */
     String announcedVersion() {
         return (version().isBefore(new DatabaseServerVersion(true, 11, 1)) ? "5.7.19-" : "8.0.10-") + number
                 + "-MariaDB";

@@ -89,6 +89,12 @@ class ServerCheckIT {
     @Test
     void versionsAreReadInEachFormThatServersWrite() {
         assertThat(DatabaseServerVersion.of("5.7.44-log").isTooOld()).isTrue();
+        assertThat(DatabaseServerVersion.of("8.0.44").isTooOld()).isTrue();
+        assertThat(DatabaseServerVersion.of("8.3.0").isTooOld()).isTrue();
+        assertThat(DatabaseServerVersion.of("9.0.1").isTooOld()).isFalse();
+        assertThat(DatabaseServerVersion.of("8.0.10-11.4.5-MariaDB").isTooOld()).isFalse();
+        assertThat(DatabaseServerVersion.of("5.7.19-10.11.18-MariaDB").isTooOld())
+                .isFalse();
         assertThat(DatabaseServerVersion.of("8.4.2").isTooOld()).isFalse();
         assertThat(DatabaseServerVersion.of("5.5.5-10.5.29-MariaDB").isTooOld()).isTrue();
         assertThat(DatabaseServerVersion.of("10.11.18-MariaDB-0+deb12u1")).hasToString("MariaDB 10.11");
