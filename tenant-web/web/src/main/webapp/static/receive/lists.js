@@ -39,7 +39,9 @@ export function createLists({ words, wording, onPutAside }) {
       document.getElementById('pending').replaceChildren(...decided.map(scan => row(scan, scan.local, '')));
     },
     drawScans(scans) {
-      document.getElementById('scans').replaceChildren(...scans.map(answeredRow));
+      // The pieces of a box's sample would bury the decisions; the gate's history has them.
+      const shown = scans.filter(scan => !(scan.unit && scan.measured && scan.reasons.some(reason => reason.code === 'SAMPLE_IN_UNIT')));
+      document.getElementById('scans').replaceChildren(...shown.map(answeredRow));
     },
     drawErrands(errands) {
       const section = document.getElementById('errands');

@@ -72,7 +72,7 @@ final class BatteryCellsWalk {
                 .mapToObj(number -> lot(number) + ",2000,2099-03-01,3.61,19.8\n")
                 .collect(Collectors.joining());
         go(desk, "suppliers")
-                .chooseLabel("sheet-supply", "宁海电芯")
+                .chooseLabel("sheet-supply", CELL + " · 宁海电芯")
                 .upload("file", "送货单.csv", "批号,数量,有效期,电压 (V),内阻 (mΩ)\n" + rows + "合计,50000,,,\n审核：,,,,\n")
                 .click("sheet-check")
                 .shown("cells-sheet")
@@ -113,7 +113,9 @@ final class BatteryCellsWalk {
     private static void measure(Page page, int lot, int measured, String voltage) {
         GateDesk.answered(page, "QUARANTINE", lot(lot) + "：样本量 3，已测 " + measured + " 件");
         assertThat(page.locator("#value-0")).isFocused();
-        page.keyboard().type(voltage + "\t20.1\n");
+        page.locator("#values [data-name=电压]").fill(voltage);
+        page.locator("#values [data-name=内阻]").fill("20.1");
+        page.keyboard().press("Enter");
     }
 
     private void changeTheGate(Desk desk) {
@@ -153,7 +155,7 @@ final class BatteryCellsWalk {
             desk.click("assemble").isTold("52");
         }
         maker.settle();
-        String batch = packs.getFirst()[0].split("/")[0];
+        String batch = Makers.row(maker.get("/api/v1/batches"), "product", pack).get("ref").getAsString();
         ship(batch, 0, 0, partner("顺风车业", "DISTRIBUTOR"), "PO-A1");
         ship(batch, 1, 2, partner("远达电动", "DISTRIBUTOR"), "PO-B7");
         ship(batch, 3, 3, partner("无关客户", "DISTRIBUTOR"), "PO-C3");
