@@ -155,7 +155,9 @@ final class BatteryCellsWalk {
             desk.click("assemble").isTold("52");
         }
         maker.settle();
-        String batch = Makers.row(maker.get("/api/v1/batches"), "product", pack).get("ref").getAsString();
+        String batch = Makers.row(maker.get("/api/v1/batches"), "product", pack)
+                .get("ref")
+                .getAsString();
         ship(batch, 0, 0, partner("顺风车业", "DISTRIBUTOR"), "PO-A1");
         ship(batch, 1, 2, partner("远达电动", "DISTRIBUTOR"), "PO-B7");
         ship(batch, 3, 3, partner("无关客户", "DISTRIBUTOR"), "PO-C3");
@@ -186,6 +188,7 @@ final class BatteryCellsWalk {
             supplier.fill("claim-name", "质量部")
                     .fill("claim-words", "确认是我方问题")
                     .fill("measure-rootCause", "焊头磨损")
+                    .choose("claim-decision", "accept")
                     .shown("cells-claim")
                     .click("send");
             assertThat(supplier.page().getByTestId("claim-done")).isVisible();

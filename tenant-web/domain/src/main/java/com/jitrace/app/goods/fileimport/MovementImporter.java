@@ -23,6 +23,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.HeadingRowFilter;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.MappedTable;
@@ -148,7 +149,9 @@ public class MovementImporter implements Importer {
             throw new UnreadableTableException("movements.no-act");
         }
         ImportTable sheet = MovementColumns.KIND.read(bytes);
-        ImportTable table = act(options) == ImportableMovementKind.STEP ? MeasurementUnitsRow.intoHeader(sheet) : sheet;
+        ImportTable table = act(options) == ImportableMovementKind.STEP
+                ? HeadingRowFilter.apply(MeasurementUnitsRow.intoHeader(sheet))
+                : sheet;
         List<FieldFault> broken = new MappedTable(table, fields(table, options), ColumnChoices.NONE).faults();
         if (!broken.isEmpty()) {
             throw new UnreadableTableException(broken.getFirst());

@@ -72,11 +72,17 @@ final class AttachmentSubjectFinder {
         }
         // records of parts call a supplier's heat its lot
         boolean ofSupplier = !request.supplier().isEmpty()
+                || (scope.isOwn() && isOnlyOfSuppliers(request.lot()))
                 || (!scope.isOwn()
                         && authorisations.stream()
                                 .noneMatch(one -> one.acts().contains(AuthorisableAct.RELEASE.written())));
         return List.of(
                 ofSupplier ? heat("lot", request.lot(), request.supplier()) : lot(request.lot(), request.gtin()));
+    }
+
+    private boolean isOnlyOfSuppliers(String lot) {
+        return lotsByLabel.computeIfAbsent(lot, attachmentSubjectReader::lots).isEmpty()
+                && !attachmentSubjectReader.makersOfHeat(lot).isEmpty();
     }
 
     private List<AttachmentSubject> items(List<String> codes) throws NotFound {

@@ -11,6 +11,7 @@ import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -23,7 +24,7 @@ public final class GatePartRecordQueries {
     /**
      * The items of one record.
      *
-     * @param lot 32 hex digits, the same for all records in which this maker wrote this lot number; "" without one
+     * @param lot 32 hex digits, the same for all records in which this maker wrote this lot number, in capitals or not; "" without one
      * @param enteredFor the supplier's party, if its customer has signed the record
      * @param deviations from the version of the specification that the record names
      */
@@ -71,7 +72,8 @@ public final class GatePartRecordQueries {
                 new ItemStateRun.Span(row.firstIndex(), row.lastIndex()),
                 row.lot().isEmpty()
                         ? ""
-                        : Hash.over((row.authorParty() + " " + row.lot()).getBytes(StandardCharsets.UTF_8))
+                        : Hash.over((row.authorParty() + " " + row.lot().toUpperCase(Locale.ROOT))
+                                        .getBytes(StandardCharsets.UTF_8))
                                 .hex()
                                 .substring(0, LOT_ID_DIGITS),
                 PartRecordOrigin.of(content).map(any -> row.authorParty()),

@@ -117,7 +117,7 @@ public class PartRepository {
         return Sql.of("""
                 SELECT r.lot, r.ref, r.first_index, r.last_index FROM part_record own
                 JOIN part_record r ON r.lot = own.lot AND r.product_id = own.product_id AND r.author_party = own.author_party
-                WHERE own.ref = ? AND ? BETWEEN own.first_index AND own.last_index AND own.lot <> '' AND HEX(r.lot) = HEX(own.lot)
+                WHERE own.ref = ? AND ? BETWEEN own.first_index AND own.last_index AND own.lot <> ''
                   AND NOT EXISTS (SELECT 1 FROM outbox o WHERE o.id IN (r.outbox_id, own.outbox_id) AND o.state = 'REFUSED')""", ref, index).list(session, LotRange.class);
     }
 

@@ -61,6 +61,7 @@ public class GateReturnService {
     private final ReceivingGateRepository receivingGateRepository;
     private final GatePartStateRepository gatePartStateRepository;
     private final GateSampler gateSampler;
+    private final LotInspector lotInspector;
 
     @Inject
     GateReturnService(
@@ -72,7 +73,9 @@ public class GateReturnService {
             GatePartNumberRepository gatePartNumberRepository,
             ReceivingGateRepository receivingGateRepository,
             GatePartStateRepository gatePartStateRepository,
-            GateSampler gateSampler) {
+            GateSampler gateSampler,
+            LotInspector lotInspector) {
+        this.lotInspector = lotInspector;
         this.gateSampler = gateSampler;
         this.unitOfWork = unitOfWork;
         this.readModelQueries = readModelQueries;
@@ -164,7 +167,11 @@ public class GateReturnService {
         if (parts.getFirst().sender().isEmpty()) {
             return new NotCleared("receiving.no-sender");
         }
+        lotInspector.sentBack(parts);
         List<GatePartFacts> gone = parts.stream()
+                .map(part -> part.standing().sample() == GatePartState.Sample.PASSED
+                        ? part.with(part.standing().with(GatePartState.Sample.NONE))
+                        : part)
                 .map(part -> part.becomes(
                         GatePartStatus.RETURNED,
                         GateDecision.because(part.standing().lasting())

@@ -49,6 +49,12 @@ public class LotInspection {
         failed += now == GatePartState.Sample.FAILED && before != now ? 1 : 0;
     }
 
+    /** Forgets what was measured, so that a whole new sample is due. */
+    void beginAgain() {
+        measured = 0;
+        failed = 0;
+    }
+
     /** Stands for the lot as the placer of the holds that stop it; empty if it was never stopped. */
     Optional<String> holdCause() {
         return Optional.of(holdCause).filter(cause -> !cause.isEmpty());

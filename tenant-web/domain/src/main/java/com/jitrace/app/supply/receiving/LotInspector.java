@@ -111,6 +111,16 @@ class LotInspector {
         }
     }
 
+    /** Parts of a stopped lot go back to their supplier, so lifting its hold is no concession: what comes in afterwards is sampled anew. */
+    void sentBack(List<GatePartFacts> parts) {
+        parts.stream()
+                .map(LotInspection.Id::of)
+                .distinct()
+                .flatMap(lot -> lotInspectionRepository.find(lot).stream())
+                .filter(this::isStopped)
+                .forEach(LotInspection::beginAgain);
+    }
+
     boolean isStopped(GatePartFacts part) {
         return lotInspectionRepository
                 .find(LotInspection.Id.of(part))

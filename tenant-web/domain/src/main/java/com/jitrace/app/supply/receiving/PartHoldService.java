@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Holds parts back because of their quality, and lifts holds. */
@@ -183,6 +184,16 @@ public class PartHoldService {
     /** The same with the reason, of up to 300 characters. */
     @Allowed(Role.BRAND_ADMIN)
     public boolean lift(String id, String words) {
+        return lift(id, words, lot -> {});
+    }
+
+    /** The same, but a lot that its sample stopped must pass a new one. */
+    @Allowed(Role.BRAND_ADMIN)
+    public boolean liftForNewSample(String id, String words) {
+        return lift(id, words, LotInspection::beginAgain);
+    }
+
+    private boolean lift(String id, String words, Consumer<LotInspection> withStoppedLot) {
         if (words.length() > REASON_CHARACTERS_MAX) {
             return false;
         }
@@ -192,6 +203,7 @@ public class PartHoldService {
             Optional<PartHold> liftable = partHoldRepository
                     .lock(id)
                     .filter(hold -> hold.isInForce() && !hold.placedBy().equals(who.accountId()));
+            liftable.flatMap(lotInspectionRepository::stoppedBy).ifPresent(withStoppedLot);
             liftable.map(this::withRestOfLot).orElse(List.of()).forEach(hold -> {
                 hold.lift(who, words, clock.millis());
                 gateForScanQueries.flush();

@@ -186,6 +186,9 @@ class AttachmentsIT {
         TestGate.assertDecision(gate.scan("W-1"), "QUARANTINE", "AGAINST_RULE");
         assertThat(silent.enter(row + "right.pdf").getInt("changed")).isOne();
         TestGate.assertDecision(gate.scan("W-1"), "ACCEPT");
+        attach(BRAND.user, "en10204", SampleFiles.document(heat + " of the lot"), Body.of("lot", heat))
+                .expect(200);
+        TestGate.assertDecision(gate.scan("W-2"), "ACCEPT");
     }
 
     private static JsonObject certificateOfRecords(ApiClient reader, String lot) {

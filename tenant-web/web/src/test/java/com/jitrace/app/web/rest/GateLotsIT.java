@@ -179,6 +179,31 @@ class GateLotsIT {
     }
 
     @Test
+    void aLotThatWasSentBackOrMistypedPassesANewSample() {
+        plan(Body.of("sampleSize", 2)).expect(204);
+        String sheet = enter("G1,30,12", "G2,30,12");
+        String unit = measure("G1", BAD).getString("unit");
+        assertDecision(gate.scan(enterBox("K9", "g1", 5)), "QUARANTINE", "ON_HOLD");
+        BRAND.clerk
+                .post("part-returns", Body.of("goods", unit).and("words", "failed"))
+                .expect(200);
+        APPLICATION.settleAndPublish();
+        supplier.send("lot,quantity,wall", "G1,30,12").expect(200);
+        APPLICATION.settleAndPublish();
+        BRAND.admin
+                .post("holds/" + holdsOn(sheet).getFirst().getString("id") + "/lifts", Body.EMPTY)
+                .expect(204);
+        assertThat(gate.scan("G1").getInt("toMeasure")).isEqualTo(2);
+
+        measure("G2", "121");
+        BRAND.admin
+                .post("holds/" + holdsOn(sheet).getFirst().getString("id") + "/lifts?sampleAgain=true", Body.EMPTY)
+                .expect(204);
+        assertThat(measure("G2", GOOD).getInt("toMeasure")).isEqualTo(1);
+        assertDecision(measure("G2", GOOD), "ACCEPT");
+    }
+
+    @Test
     void theBenchTakesWhatTheBillNeedsFromOneBoxAndTheRestFromTheNext() {
         String sheet = enter("F1,10,12", "F2,30,12");
         Stream.of("F1", "F2").forEach(lot -> assertDecision(gate.scan(lot), "ACCEPT"));

@@ -13,6 +13,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the holds in force on the page of what lies at the gates, and lifts them. */
@@ -87,11 +88,27 @@ public class PartHoldsBean {
                 && !hold.placedBy().equals(user.required().accountId());
     }
 
+    /** Whether the open dialog is about a lot that its sample stopped. */
+    public boolean isOfSample() {
+        String row = pageAddress.text("row");
+        return holds().stream()
+                .anyMatch(one ->
+                        one.getId().equals(row) && one.reason().equals(StandardHoldReasons.SAMPLE_FAILED.stored()));
+    }
+
     public @Nullable String lift() {
+        return lift(partHoldService::lift);
+    }
+
+    public @Nullable String liftForNewSample() {
+        return lift(partHoldService::liftForNewSample);
+    }
+
+    private @Nullable String lift(BiPredicate<String, String> lifting) {
         if (words.isBlank() || words.length() > PartHoldService.REASON_CHARACTERS_MAX) {
             return consolePageContext.refuseAt("words", consolePageContext.say("receiving.words"));
         }
-        return partHoldService.lift(pageAddress.text("row"), words.strip())
+        return lifting.test(pageAddress.text("row"), words.strip())
                 ? consolePageContext.go("aside", "receiving.lifted")
                 : consolePageContext.refuse(consolePageContext.say("receiving.not-lifted"));
     }

@@ -18,11 +18,13 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +32,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
@@ -172,8 +175,14 @@ public class PartHoldsResource {
             summary = "Lift a hold",
             description = "Only for an administrator who did not place it.")
     @APIResponse(responseCode = "204", description = "Lifted")
-    public void lift(@PathParam("id") String id) {
-        if (!partHoldService.lift(id)) {
+    public void lift(
+            @PathParam("id") String id,
+            @QueryParam("sampleAgain")
+                    @DefaultValue("false")
+                    @Parameter(description = "true if a lot that its sample stopped must pass a new one")
+                    String sampleAgain) {
+        RequestValidation.requireOneOf("sampleAgain", sampleAgain, List.of("true", "false"));
+        if (!(sampleAgain.equals("true") ? partHoldService.liftForNewSample(id, "") : partHoldService.lift(id))) {
             throw RequestValidation.notFound();
         }
     }

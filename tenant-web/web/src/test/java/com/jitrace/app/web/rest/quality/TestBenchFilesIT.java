@@ -66,6 +66,12 @@ class TestBenchFilesIT {
     }
 
     @Test
+    void aRowOfAveragesIsNoTest() {
+        upload("", "code,Pressure\n平均,16.5", "15", "18");
+        assertThat(results("bench", "bar", 2)).containsExactly("no 15", "yes 18");
+    }
+
+    @Test
     void aNumberWithTwoMeaningsIsSettledByItsFileOrAskedAbout() {
         upload("", "code;step;x.rpm", "x.run;3.450", "x.run;2.950,5");
         assertThat(results("run", "rpm", 2)).containsExactly("no 3450", "yes 2950.5");
