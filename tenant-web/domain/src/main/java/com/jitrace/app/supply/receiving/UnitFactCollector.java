@@ -57,14 +57,13 @@ class UnitFactCollector {
     }
 
     /**
-     * The units that hold the pieces which a supplier recorded together under this lot or box number. Those that are on their way here go before
+     * The units that hold the pieces of this gate's part numbers which a supplier recorded together under this lot or box number. Those that are on their way here go before
      * those that are in.
      */
     List<String> boxesNumbered(OrganisationParties self, String seen, GatePartNumberCoverage expected) {
         Map<GateScanFacts.Whereabouts, List<String>> boxes = partRepository.numbered(seen.strip()).stream()
                 .filter(record -> record.last() > record.first())
-                .filter(record -> expected.products().contains(record.productId())
-                        || expected.elsewhere().contains(record.productId()))
+                .filter(record -> expected.products().contains(record.productId()))
                 .flatMap(record -> ItemStateRun.within(
                         readModelQueries.runs(record.ref(), record.first(), record.last()),
                         record.first(),
