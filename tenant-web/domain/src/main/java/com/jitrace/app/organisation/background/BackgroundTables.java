@@ -11,7 +11,8 @@ import java.util.List;
 class BackgroundTables implements TableOwner {
     @Override
     public List<DatabaseTable> tables() {
-        return List.of(
-                DatabaseTable.ofControlDatabase("web_node_heartbeat").deletedAfter(Duration.ofDays(1), "beat_at"));
+        return List.of(DatabaseTable.ofControlDatabase("web_node_heartbeat")
+                .withKey("node")
+                .deletedAfter(Duration.ofDays(1), "beat_at"));
     }
 }

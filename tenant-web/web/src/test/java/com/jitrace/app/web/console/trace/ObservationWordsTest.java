@@ -10,10 +10,11 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ObservationWordsTest {
-    /** The first three name no goods, a part that awaits its record is not written, and the others are written as movements. */
+    /** The first four name no goods, a part that awaits its record is not written, and the others are written as movements. */
     private static final Set<GateRefusalReason> OBSERVED = EnumSet.complementOf(EnumSet.of(
             GateRefusalReason.NO_CODE,
             GateRefusalReason.MISTYPED,
+            GateRefusalReason.SEVERAL_BOXES,
             GateRefusalReason.UNKNOWN,
             GateRefusalReason.AWAITS_RECORD,
             GateRefusalReason.OPENED,
