@@ -1,9 +1,12 @@
 package com.jitrace.app.exchange.route;
 
+import com.jitrace.app.organisation.background.HeartbeatRepository;
+import com.jitrace.app.organisation.background.HeartbeatWorker;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.grantor.AccessGrantorColumnQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -19,9 +22,13 @@ import org.hibernate.Session;
 public class IntegrationRouteRepository {
 
     private final Session session;
+    private final WebNode webNode;
+    private final HeartbeatWorker heartbeatWorker;
 
     @Inject
-    IntegrationRouteRepository(Session session) {
+    IntegrationRouteRepository(Session session, WebNode webNode, HeartbeatWorker heartbeatWorker) {
+        this.heartbeatWorker = heartbeatWorker;
+        this.webNode = webNode;
         this.session = session;
     }
 
@@ -80,23 +87,31 @@ public class IntegrationRouteRepository {
     }
 
     long firstDueAt() {
-        return Sql.of(
-                        "SELECT COALESCE(MIN(GREATEST(due_at, lease_until)), ?) FROM route WHERE paused = 0",
-                        ScheduledTask.NEVER)
+        return Sql.of("SELECT COALESCE(MIN(?), ?) FROM route WHERE paused = 0", dueAt(), ScheduledTask.NEVER)
                 .number(session);
+    }
+
+    private Sql dueAt() {
+        return HeartbeatRepository.dueAt("GREATEST(due_at, lease_until)", heartbeatWorker.silentNodes());
     }
 
     /** Leases the route that has been due longest. */
     public Optional<IntegrationRoute> takeDue(long now) {
         return Sql.of(
-                        "SELECT id FROM route WHERE paused = 0 AND GREATEST(due_at, lease_until) <= ? ORDER BY due_at LIMIT 1 FOR UPDATE",
+                        "SELECT id FROM route WHERE paused = 0 AND ? <= ? ORDER BY due_at LIMIT 1 FOR UPDATE",
+                        dueAt(),
                         now)
                 .texts(session)
                 .stream()
                 .findFirst()
                 .flatMap(id -> {
                     long until = WorkKind.ROUTES.leaseEnd(now);
-                    Sql.of("UPDATE route SET due_at = ?, lease_until = ? WHERE id = ?", until, until, id)
+                    Sql.of(
+                                    "UPDATE route SET due_at = ?, lease_until = ?, lease_holder = ? WHERE id = ?",
+                                    until,
+                                    until,
+                                    webNode.id(),
+                                    id)
                             .execute(session);
                     return find(id);
                 });
@@ -129,7 +144,7 @@ public class IntegrationRouteRepository {
     /** A route that was woken during the run stays due. */
     public void giveBack(IntegrationRoute leased, long now, long nextAt, List<IntegrationRouteFault> faults) {
         Sql.of(
-                        "UPDATE route SET due_at = IF(due_at = ?, ?, due_at), lease_until = 0, ran_at = ?, failures = ?, faults = ? WHERE ?",
+                        "UPDATE route SET due_at = IF(due_at = ?, ?, due_at), lease_until = 0, lease_holder = NULL, ran_at = ?, failures = ?, faults = ? WHERE ?",
                         leased.state().leaseUntil(),
                         nextAt,
                         now,

@@ -1,5 +1,6 @@
 package com.jitrace.app.exchange.webhook;
 
+import com.jitrace.app.organisation.background.HeartbeatWorker;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.event.EventWatcher;
@@ -20,9 +21,11 @@ class DueWebhookTask implements ScheduledTask, EventWatcher {
 
     private final WorkRunner runner;
     private final WebhookRepository webhookRepository;
+    private final HeartbeatWorker heartbeatWorker;
 
     @Inject
-    DueWebhookTask(WorkRunner runner, WebhookRepository webhookRepository) {
+    DueWebhookTask(WorkRunner runner, WebhookRepository webhookRepository, HeartbeatWorker heartbeatWorker) {
+        this.heartbeatWorker = heartbeatWorker;
         this.runner = runner;
         this.webhookRepository = webhookRepository;
     }
@@ -45,7 +48,7 @@ class DueWebhookTask implements ScheduledTask, EventWatcher {
     }
 
     Map<String, Long> times(OrganisationId organisation) {
-        Map<String, Long> times = webhookRepository.dueTimes();
+        Map<String, Long> times = webhookRepository.dueTimes(heartbeatWorker.silentNodes());
         if (times.isEmpty()) {
             connected.remove(organisation);
         } else {

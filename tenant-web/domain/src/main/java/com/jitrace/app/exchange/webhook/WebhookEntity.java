@@ -1,12 +1,17 @@
 package com.jitrace.app.exchange.webhook;
 
+import com.jitrace.app.organisation.background.WorkLease;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.notification.NotificationTopic;
 import com.jitrace.app.organisation.persistence.EmptyAsNullConverter;
 import com.jitrace.app.organisation.persistence.EpochMillisConverter;
 import com.jitrace.app.organisation.persistence.ZeroAsNullMillisConverter;
+import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.text.Language;
+import jakarta.persistence.AttributeOverride;
+import jakarta.persistence.Column;
 import jakarta.persistence.Convert;
+import jakarta.persistence.Embedded;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
@@ -16,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.hibernate.annotations.DynamicUpdate;
 import org.jspecify.annotations.Nullable;
 
@@ -56,8 +62,10 @@ public class WebhookEntity {
     @Convert(converter = ZeroAsNullMillisConverter.class)
     private @Nullable Instant pausedUntil;
 
-    @Convert(converter = ZeroAsNullMillisConverter.class)
-    private @Nullable Instant leaseUntil;
+    @Embedded
+    @AttributeOverride(name = "holder", column = @Column(name = "lease_holder"))
+    @AttributeOverride(name = "until", column = @Column(name = "lease_until"))
+    private WorkLease lease = new WorkLease();
 
     @Convert(converter = EpochMillisConverter.class)
     private Instant createdAt;
@@ -127,23 +135,23 @@ public class WebhookEntity {
         return state == Webhook.State.ON;
     }
 
-    boolean isReady(Instant now) {
+    boolean isReady(Instant now, Set<String> silentNodes) {
         return isOn()
                 && (pausedUntil == null || !pausedUntil.isAfter(now))
-                && (leaseUntil == null || !leaseUntil.isAfter(now));
+                && lease.isOver(now.toEpochMilli(), silentNodes);
     }
 
-    void lease(Instant until) {
-        leaseUntil = until;
+    void lease(WebNode node, Instant until) {
+        lease.take(node, until.toEpochMilli());
     }
 
     boolean isLeasedUntil(Instant until) {
-        return until.equals(leaseUntil);
+        return lease.until() == until.toEpochMilli();
     }
 
     /** Also ends the lease. */
     void noteDelivery(Instant now) {
-        leaseUntil = null;
+        lease.giveBack();
         failures = 0;
         failingSince = null;
         deliveredAt = now;
@@ -151,7 +159,7 @@ public class WebhookEntity {
 
     /** Also ends the lease. Returns for how long no attempt has succeeded. */
     Duration noteFailure(Instant now, Duration pause) {
-        leaseUntil = null;
+        lease.giveBack();
         failures++;
         pausedUntil = now.plus(pause);
         if (failingSince == null) {
@@ -210,7 +218,7 @@ public class WebhookEntity {
                 ZeroAsNullMillisConverter.millis(failingSince),
                 ZeroAsNullMillisConverter.millis(deliveredAt),
                 ZeroAsNullMillisConverter.millis(pausedUntil),
-                ZeroAsNullMillisConverter.millis(leaseUntil),
+                lease.until(),
                 chat);
     }
 }

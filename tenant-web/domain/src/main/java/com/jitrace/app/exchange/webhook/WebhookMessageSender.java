@@ -1,9 +1,11 @@
 package com.jitrace.app.exchange.webhook;
 
+import com.jitrace.app.organisation.background.HeartbeatWorker;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.outbound.OutboundException;
 import com.jitrace.app.outbound.OutboundGuard;
 import com.jitrace.app.outbound.OutboundRequest;
@@ -47,6 +49,8 @@ class WebhookMessageSender {
     private final Clock clock;
     private final WebhookMessageRepository webhookMessageRepository;
     private final WebhookRepository webhookRepository;
+    private final WebNode webNode;
+    private final HeartbeatWorker heartbeatWorker;
 
     @Inject
     WebhookMessageSender(
@@ -57,7 +61,11 @@ class WebhookMessageSender {
             ChatCredentialStore chatCredentialStore,
             Clock clock,
             WebhookMessageRepository webhookMessageRepository,
-            WebhookRepository webhookRepository) {
+            WebhookRepository webhookRepository,
+            WebNode webNode,
+            HeartbeatWorker heartbeatWorker) {
+        this.heartbeatWorker = heartbeatWorker;
+        this.webNode = webNode;
         this.databases = databases;
         this.webhookSecretStore = webhookSecretStore;
         this.guard = guard;
@@ -74,7 +82,7 @@ class WebhookMessageSender {
                 organisation,
                 () -> webhookRepository
                         .lock(id)
-                        .filter(webhook -> webhook.isReady(clock.instant()))
+                        .filter(webhook -> webhook.isReady(clock.instant(), heartbeatWorker.silentNodes()))
                         .flatMap(webhook -> lease(webhook)));
         next.ifPresent(leased -> {
             beforeCall.run();
@@ -118,7 +126,7 @@ class WebhookMessageSender {
         if (due.isEmpty()) {
             return Optional.empty();
         }
-        stored.lease(until);
+        stored.lease(webNode, until);
         return Optional.of(new Leased(call(webhook, due), until));
     }
 

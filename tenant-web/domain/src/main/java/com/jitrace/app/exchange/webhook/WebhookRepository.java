@@ -1,5 +1,6 @@
 package com.jitrace.app.exchange.webhook;
 
+import com.jitrace.app.organisation.background.HeartbeatRepository;
 import com.jitrace.app.organisation.event.DomainEvent;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -7,6 +8,7 @@ import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.hibernate.Session;
 import org.hibernate.annotations.processing.HQL;
 import org.hibernate.query.SelectionQuery;
@@ -46,14 +48,15 @@ public interface WebhookRepository {
     void delete(String id);
 
     /** When each webhook that is on has work next, by its id. */
-    default Map<String, Long> dueTimes() {
+    default Map<String, Long> dueTimes(Set<String> silentNodes) {
         Sql newEvents = Sql.of(
                 "EXISTS (SELECT 1 FROM domain_event WHERE number IS NULL) OR w.event_number < (SELECT number FROM domain_event FORCE INDEX (domain_event_number) WHERE type NOT LIKE ? ORDER BY number DESC LIMIT 1)",
                 DomainEvent.PRIVATE + "%");
         return Sql.of(
-                        "SELECT id, GREATEST(paused_until, lease_until, IF(source = 'EVENTS' AND (?), 0,"
+                        "SELECT id, GREATEST(paused_until, ?, IF(source = 'EVENTS' AND (?), 0,"
                                 + " COALESCE((SELECT due_at FROM webhook_message m WHERE m.webhook_id = w.id AND m.state = 'PENDING' ORDER BY due_at LIMIT 1), ?)))"
                                 + " FROM webhook w WHERE state = 'ON'",
+                        HeartbeatRepository.dueAt("lease_until", silentNodes),
                         newEvents,
                         ScheduledTask.NEVER)
                 .sums(session());

@@ -79,6 +79,11 @@ public class HeartbeatWorker implements BackgroundWork {
                 .collect(Collectors.toSet());
     }
 
+    /** Those whose leases of long work are over. */
+    public Set<String> silentNodes() {
+        return silentFor(SILENCE_FOR_LONG_WORK);
+    }
+
     private Watch recentWatch(long now) {
         Watch last = watch;
         return now - last.lookedAt() <= GAP_MILLIS_MAX ? last : new Watch(now, Map.of());

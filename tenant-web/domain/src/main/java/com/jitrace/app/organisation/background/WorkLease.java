@@ -36,6 +36,11 @@ public class WorkLease {
         return holder == null || until < now || silentNodes.contains(holder);
     }
 
+    /** In milliseconds since 1970, or 0. It also tells one taking of the lease from a later one. */
+    public long until() {
+        return until;
+    }
+
     /** Takes or renews it. */
     public void take(WebNode node, long newUntil) {
         holder = node.id();

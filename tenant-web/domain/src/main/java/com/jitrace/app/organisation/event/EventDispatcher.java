@@ -156,6 +156,6 @@ class EventDispatcher implements BackgroundWork, ScheduledTask {
                 subscriber,
                 node,
                 clock.millis(),
-                heartbeatWorker.silentFor(HeartbeatWorker.SILENCE_FOR_LONG_WORK));
+                heartbeatWorker.silentNodes());
     }
 }

@@ -61,11 +61,7 @@ public class JobStateRecorder {
             for (String id : jobRepository.inState(Job.State.RUNNING)) {
                 // the lock reads the latest version of the row, which another node may have changed
                 Job job = jobRepository.lock(id).orElseThrow();
-                if (job.isLeft(
-                        node,
-                        justStarted,
-                        clock.millis(),
-                        heartbeatWorker.silentFor(HeartbeatWorker.SILENCE_FOR_LONG_WORK))) {
+                if (job.isLeft(node, justStarted, clock.millis(), heartbeatWorker.silentNodes())) {
                     waitAgain(organisation, job);
                 }
             }

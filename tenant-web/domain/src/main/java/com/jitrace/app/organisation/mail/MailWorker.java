@@ -1,12 +1,14 @@
 package com.jitrace.app.organisation.mail;
 
 import com.jitrace.app.organisation.background.BackgroundWork;
+import com.jitrace.app.organisation.background.HeartbeatWorker;
 import com.jitrace.app.organisation.background.NextWorkTurn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkTurn;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.key.SecretSealer;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -16,6 +18,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.logging.Level;
@@ -38,6 +41,8 @@ public class MailWorker implements BackgroundWork {
     private final QueuedMailRepository queuedMailRepository;
     private final MailUsageRepository mailUsageRepository;
     private volatile long pausedUntil;
+    private final WebNode webNode;
+    private final HeartbeatWorker heartbeatWorker;
 
     @Inject
     MailWorker(
@@ -47,7 +52,11 @@ public class MailWorker implements BackgroundWork {
             SecretSealer secretSealer,
             Clock clock,
             QueuedMailRepository queuedMailRepository,
-            MailUsageRepository mailUsageRepository) {
+            MailUsageRepository mailUsageRepository,
+            WebNode webNode,
+            HeartbeatWorker heartbeatWorker) {
+        this.heartbeatWorker = heartbeatWorker;
+        this.webNode = webNode;
         this.databases = databases;
         this.queue = queue;
         this.settings = settings;
@@ -70,6 +79,10 @@ public class MailWorker implements BackgroundWork {
 
     /** Ends when the rate is used up, or when the mail server fails, because the next letter would wait for it in vain too. */
     public void round() {
+        Set<String> silentNodes = heartbeatWorker.silentNodes();
+        if (!silentNodes.isEmpty()) {
+            databases.inControlTransaction(() -> queuedMailRepository.takeBackFrom(silentNodes, clock.millis()));
+        }
         repeat(this::giveUpOverdue);
         if (queue.isOpen() && clock.millis() >= pausedUntil) {
             repeat(this::mergeNextHeld);
@@ -114,7 +127,7 @@ public class MailWorker implements BackgroundWork {
                 .next(due, lastMinute, mailUsageRepository.lastDay(now))
                 .flatMap(lane -> queuedMailRepository.lockFirstDue(lane, now));
         next.ifPresent(mail -> {
-            mail.attempt(now, kind().leaseEnd(now));
+            mail.attempt(webNode, now, kind().leaseEnd(now));
             mailUsageRepository.count(mail, turn);
         });
         return next;

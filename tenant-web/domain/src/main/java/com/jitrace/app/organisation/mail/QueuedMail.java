@@ -2,6 +2,7 @@ package com.jitrace.app.organisation.mail;
 
 import com.jitrace.app.organisation.background.Backoff;
 import com.jitrace.app.organisation.key.SecretSealer;
+import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.text.Language;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -11,6 +12,7 @@ import jakarta.persistence.Table;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** A letter in the queue, as a row of the control database: waiting → sent or bounced; or held for the daily letter → merged into it. */
 @Entity
@@ -60,6 +62,10 @@ public class QueuedMail {
 
     /** For a letter that was given up, the time of that. */
     private long dueAt;
+
+    /** The web node that is sending it. */
+    @SuppressWarnings("UnusedVariable") // queries read it
+    private @Nullable String leaseHolder;
 
     @SuppressWarnings("NullAway.Init")
     protected QueuedMail() {}
@@ -147,8 +153,9 @@ public class QueuedMail {
         dueAt = time;
     }
 
-    /** No other web node takes it until the given time. */
-    void attempt(long now, long until) {
+    /** No other web node takes it until the given time, unless this one falls silent. */
+    void attempt(WebNode node, long now, long until) {
+        leaseHolder = node.id();
         attempts++;
         triedAt = now;
         dueAt = until;
@@ -161,12 +168,14 @@ public class QueuedMail {
     }
 
     void end(State as) {
+        leaseHolder = null;
         state = as;
         content = "";
         fault = "";
     }
 
     void failed(MailFault failure, long now) {
+        leaseHolder = null;
         triedAt = now;
         dueAt = BACKOFF.retryAt(now, attempts - 1);
         fault = failure.answer().substring(0, Math.min(failure.answer().length(), FAULT_CHARACTERS_MAX));

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
@@ -43,6 +44,15 @@ public class QueuedMailRepository {
                         kind,
                         since)
                 .number(session);
+    }
+
+    /** Makes the letters due again that these web nodes were sending. */
+    int takeBackFrom(Set<String> silentNodes, long now) {
+        return Sql.of(
+                        "UPDATE queued_mail SET due_at = ?, lease_holder = NULL WHERE lease_holder IN (?) AND state = 'WAITING'",
+                        now,
+                        silentNodes)
+                .update(session);
     }
 
     Optional<QueuedMail> find(String id) {

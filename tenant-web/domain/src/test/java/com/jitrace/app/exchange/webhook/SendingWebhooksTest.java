@@ -10,11 +10,13 @@ import com.jitrace.app.organisation.account.PasswordResetService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
+import com.jitrace.app.organisation.background.TestHeartbeats;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestPeople;
@@ -208,6 +210,29 @@ class SendingWebhooksTest {
         } finally {
             released.complete(true);
         }
+    }
+
+    @Test
+    void aMessageThatADeadNodeWasSendingGoesOutBeforeItsLeaseEnds() {
+        WebNode dead = new WebNode("d".repeat(32));
+        databases.inTransaction(
+                BRAND.id(),
+                () -> APPLICATION
+                        .the(WebhookMessageQueue.class)
+                        .add(hook.id(), new NewWebhookMessage("query.result", "2", "<b/>", Map.of())));
+        databases.of(
+                BRAND.id(),
+                Sql.of(
+                        "UPDATE webhook SET lease_holder = ?, lease_until = ? WHERE id = ?",
+                        dead.id(),
+                        WorkKind.WEBHOOKS.leaseEnd(APPLICATION.clock().millis()),
+                        hook.id())::update);
+        APPLICATION.sendWebhooks();
+        assertThat(receiver.take()).isEmpty();
+
+        TestHeartbeats.watchDie(dead);
+        pass(Duration.ofSeconds(1));
+        assertThat(receiver.take()).extracting(call -> call.body()).containsExactly("<b/>");
     }
 
     @Test

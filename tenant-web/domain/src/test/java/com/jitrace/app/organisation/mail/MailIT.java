@@ -19,11 +19,15 @@ import com.jitrace.app.organisation.account.PasswordResetService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
+import com.jitrace.app.organisation.background.TestHeartbeats;
+import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.notification.NewNotification;
 import com.jitrace.app.organisation.notification.NotificationCreator;
 import com.jitrace.app.organisation.notification.NotificationMailTask;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestPeople;
@@ -202,6 +206,22 @@ class MailIT {
         APPLICATION.clock().move(Duration.ofHours(1));
         people.forEach(address -> assertThat(inbox(address)).hasSize(1));
         assertThat(APPLICATION.as(ADMIN, mailPreferenceService::undelivered)).allMatch(QueuedMail::isBounced);
+    }
+
+    @Test
+    void aLetterThatADeadNodeWasSendingGoesOutBeforeItsLeaseEnds() {
+        WebNode dead = new WebNode("e".repeat(32));
+        mailInvitation("orphan@post.example", Language.ENGLISH);
+        APPLICATION
+                .the(Databases.class)
+                .control(Sql.of(
+                        "UPDATE queued_mail SET lease_holder = ?, due_at = ? WHERE address = 'orphan@post.example'",
+                        dead.id(),
+                        WorkKind.MAIL.leaseEnd(APPLICATION.clock().millis()))::update);
+        assertThat(inbox("orphan@post.example")).isEmpty();
+
+        TestHeartbeats.watchDie(dead);
+        assertThat(inbox("orphan@post.example")).hasSize(1);
     }
 
     @Test

@@ -1,10 +1,12 @@
 package com.jitrace.app.organisation.mail;
 
+import com.jitrace.app.organisation.background.HeartbeatWorker;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.key.SecretSealer;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.text.Language;
 import java.net.URI;
@@ -36,7 +38,9 @@ final class TestMail {
                 APPLICATION.the(SecretSealer.class),
                 APPLICATION.clock(),
                 APPLICATION.the(QueuedMailRepository.class),
-                APPLICATION.the(MailUsageRepository.class));
+                APPLICATION.the(MailUsageRepository.class),
+                APPLICATION.the(WebNode.class),
+                APPLICATION.the(HeartbeatWorker.class));
     }
 
     static void addPasswordLinks(String address, int letters) {

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.exchange.route.IntegrationRouteControlService;
 import com.jitrace.app.exchange.route.IntegrationRouteRepository;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.background.TestHeartbeats;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.testing.TestApplication;
@@ -65,21 +67,25 @@ class FolderRoutesIT {
             Trays folder = route.folder();
             folder.drop("a.csv", HEADER, wine.code(0) + ",DE-HH");
             route.run();
-            // as if the server had died between the import and its receipt, holding the lease
+            WebNode dead = new WebNode("c".repeat(32));
+            // as if another node had died between the import and its receipt, holding the lease
             TestRoute.APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> {
                 Sql.of("DELETE FROM route_receipt").execute(session);
                 Sql.of("UPDATE route SET due_at = 0").execute(session);
-                return TestApplication.running()
-                        .the(IntegrationRouteRepository.class)
-                        .takeDue(TestRoute.APPLICATION.clock().millis())
-                        .orElseThrow();
+                assertThat(TestApplication.running()
+                                .the(IntegrationRouteRepository.class)
+                                .takeDue(TestRoute.APPLICATION.clock().millis()))
+                        .isPresent();
+                return Sql.of("UPDATE route SET lease_holder = ? WHERE lease_holder IS NOT NULL", dead.id())
+                        .update(session);
             });
             route.runToEnd();
             assertThat(route.summary()).as("while another node has the route").isEmpty();
             BRAND.admin.record("returns", wine.all().in("DE-HH"));
 
             folder.drop("b.csv", HEADER, wine.code(0) + ",DE-HH");
-            TestRoute.after(Duration.ofMinutes(11));
+            TestHeartbeats.watchDie(dead);
+            TestRoute.after(Duration.ZERO);
             route.runToEnd();
             assertThat(route.summary()).containsExactly("a.csv RECORDED 1 []");
             assertThat(folder.files("done", ".receipt.json")).hasSize(2);
