@@ -5,114 +5,221 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the rounds of all organisations, at most one of each at a time. The caller waits only briefly for a round, so a database that is locked, missing
- * or slow holds up no other organisation. After a failure an organisation pauses, longer each time.
+ * Runs the rounds of different organisations side by side, and at most one of each at a time. Nobody waits for a round, so large submissions and a
+ * database that is locked, missing or slow hold up no other organisation. After a failure an organisation pauses, longer each time.
  */
 final class OutboxRoundScheduler {
     private static final Logger LOG = Logger.getLogger(OutboxRoundScheduler.class.getName());
-    static final long PATIENCE_MILLIS = 1_000;
-    private static final Backoff BACKOFF = Backoff.doubling(Duration.ofSeconds(1), Duration.ofSeconds(64));
 
-    /** An organisation that failed before is not tried while so many rounds are unfinished: each occupies a thread and a connection. */
+    /** Each round occupies a thread and a connection. */
+    static final int AT_ONCE_MAX = 4;
+
+    /** A round that takes longer leaves its place to the next organisation. */
+    static final Duration PLACE_HELD_MAX = Duration.ofMillis(250);
+
+    /** An organisation that failed before is not tried while so many rounds are unfinished. */
     private static final int UNFINISHED_MAX = 8;
 
-    private static final long STOP_MILLIS_MAX = 5_000;
+    private static final Backoff BACKOFF = Backoff.doubling(Duration.ofSeconds(1), Duration.ofSeconds(64));
+    private static final Duration ASK_AGAIN = Duration.ofMillis(100);
+    private static final Duration IDLE = Duration.ofMinutes(1);
+    private static final Duration STOP_MAX = Duration.ofSeconds(5);
 
-    private record Pause(int failures, long until) {}
+    /** An organisation with open rows. Its times are those of the ticker. */
+    private static final class OpenOutbox {
+        private final OrganisationId organisation;
+        private OutboxGatheringWindow gathering;
+        private long dueAt;
+        private int failures;
+        private boolean isRunning;
+        private boolean changedDuringRound;
+        private long startedAt;
+        private @Nullable Thread thread;
 
-    private record Running(Thread thread, long since) {}
+        OpenOutbox(OrganisationId organisation, long now) {
+            this.organisation = organisation;
+            this.gathering = OutboxGatheringWindow.first(now);
+            this.dueAt = now;
+        }
+    }
 
     private final Predicate<OrganisationId> round;
     private final Executor threads;
     private final Clock clock;
-    private final Set<OrganisationId> unfinished = ConcurrentHashMap.newKeySet();
-    private final Map<OrganisationId, Pause> failing = new ConcurrentHashMap<>();
-    private final Map<OrganisationId, Running> running = new ConcurrentHashMap<>();
+    private final LongSupplier ticker;
+    private final Map<OrganisationId, OpenOutbox> outboxes = new HashMap<>();
     private final OutboxLongWaitLog longWaitLog = new OutboxLongWaitLog();
 
-    /** @param round sends what waits; true while statements of the organisation are not certified yet */
-    OutboxRoundScheduler(Predicate<OrganisationId> round, Executor threads, Clock clock) {
+    /**
+     * @param round sends what waits; true while statements of the organisation are not certified yet
+     * @param ticker like {@link System#nanoTime}
+     */
+    OutboxRoundScheduler(Predicate<OrganisationId> round, Executor threads, Clock clock, LongSupplier ticker) {
         this.round = round;
         this.threads = threads;
         this.clock = clock;
+        this.ticker = ticker;
     }
 
-    /** True while statements wait or may wait; the caller should then call again soon. */
-    boolean mayWait(OrganisationId organisation) {
-        Pause pause = failing.get(organisation);
-        boolean pausing = pause != null && (clock.millis() < pause.until() || unfinished.size() >= UNFINISHED_MAX);
-        if (pausing || !unfinished.add(organisation)) {
-            Optional.ofNullable(running.get(organisation))
-                    .ifPresent(one -> longWaitLog.note(
-                            organisation,
-                            clock.millis(),
-                            one.since(),
-                            () -> "a round of sending that is at "
-                                    + Arrays.toString(one.thread().getStackTrace())));
-            return true;
-        }
-        CompletableFuture<Boolean> result = new CompletableFuture<>();
-        try {
-            threads.execute(() -> run(organisation, result));
-        } catch (RuntimeException e) {
-            unfinished.remove(organisation);
-            throw e;
-        }
-        return await(result, pause == null ? PATIENCE_MILLIS : 0);
-    }
-
-    private void run(OrganisationId organisation, CompletableFuture<Boolean> result) {
-        boolean waits = true;
-        running.put(organisation, new Running(Thread.currentThread(), clock.millis()));
-        try {
-            waits = round.test(organisation);
-            if (failing.remove(organisation) != null) {
-                LOG.log(Level.INFO, "sending for {0} works again", organisation);
+    synchronized void changed(OrganisationId organisation, OutboxGatheringWindow.WaitLimits limits) {
+        long now = ticker.getAsLong();
+        OpenOutbox outbox = outboxes.get(organisation);
+        if (outbox == null) {
+            outboxes.put(organisation, new OpenOutbox(organisation, now));
+        } else {
+            outbox.gathering = outbox.gathering.withDecisionAt(now, limits);
+            outbox.changedDuringRound = outbox.isRunning;
+            if (outbox.failures == 0) {
+                outbox.dueAt = outbox.gathering.roundAt();
             }
-        } catch (RuntimeException e) {
-            Pause before = failing.get(organisation);
-            int failures = before == null ? 0 : before.failures();
-            failing.put(organisation, new Pause(failures + 1, BACKOFF.retryAt(clock.millis(), failures)));
-            if (before == null) {
-                LOG.log(Level.WARNING, "sending for " + organisation + " failed; it is tried again", e);
-            } else {
-                LOG.info("sending for " + organisation + " failed " + (failures + 1) + " times in a row, and pauses: "
-                        + e);
-            }
-        } finally {
-            running.remove(organisation);
-            unfinished.remove(organisation);
-            result.complete(waits);
         }
+        notifyAll();
     }
 
-    private static boolean await(CompletableFuture<Boolean> result, long millis) {
+    /** Starts rounds until the thread is interrupted. It then waits for those that run, because the chain closes when this thread has ended. */
+    synchronized void serve() {
         try {
-            return result.get(millis, TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            return true;
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("a round is never completed by an exception", e);
+            while (!Thread.currentThread().isInterrupted()) {
+                TimeUnit.NANOSECONDS.timedWait(this, Math.max(1, startDueRounds()));
+            }
         } catch (InterruptedException e) {
-            // the application stops, and the chain closes when this thread has ended: the round still needs it
-            result.completeOnTimeout(true, STOP_MILLIS_MAX, TimeUnit.MILLISECONDS)
-                    .join();
             Thread.currentThread().interrupt();
-            return true;
         }
+        awaitRunningRounds();
+    }
+
+    private void awaitRunningRounds() {
+        boolean interrupted = Thread.interrupted();
+        long end = System.nanoTime() + STOP_MAX.toNanos();
+        try {
+            while (!running().isEmpty() && end - System.nanoTime() > 0) {
+                TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+            }
+        } catch (InterruptedException again) {
+            interrupted = true;
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Starts those first that have been due longest. Returns the nanoseconds after which to call again, unless a change or a round's end comes first. */
+    synchronized long startDueRounds() {
+        long now = ticker.getAsLong();
+        List<OpenOutbox> running = running();
+        running.forEach(outbox -> noteLongRound(outbox, now));
+        int unfinished = running.size();
+        long places = AT_ONCE_MAX
+                - running.stream()
+                        .filter(outbox -> now - outbox.startedAt < PLACE_HELD_MAX.toNanos())
+                        .count();
+        for (OpenOutbox outbox : due(now)) {
+            if (places > 0 && (outbox.failures == 0 || unfinished < UNFINISHED_MAX)) {
+                start(outbox, now);
+                places--;
+                unfinished++;
+            }
+        }
+        return outboxes.values().stream()
+                .mapToLong(outbox ->
+                        outbox.isRunning || outbox.dueAt - now <= 0 ? ASK_AGAIN.toNanos() : outbox.dueAt - now)
+                .min()
+                .orElse(IDLE.toNanos());
+    }
+
+    private List<OpenOutbox> running() {
+        return outboxes.values().stream().filter(outbox -> outbox.isRunning).toList();
+    }
+
+    private List<OpenOutbox> due(long now) {
+        return outboxes.values().stream()
+                .filter(outbox -> !outbox.isRunning && outbox.dueAt - now <= 0)
+                .sorted(Comparator.comparingLong(outbox -> outbox.dueAt - now))
+                .toList();
+    }
+
+    private void noteLongRound(OpenOutbox outbox, long now) {
+        Thread thread = outbox.thread;
+        if (thread != null) {
+            long millis = clock.millis();
+            longWaitLog.note(
+                    outbox.organisation,
+                    millis,
+                    millis - TimeUnit.NANOSECONDS.toMillis(now - outbox.startedAt),
+                    () -> "a round of sending that is at " + Arrays.toString(thread.getStackTrace()));
+        }
+    }
+
+    private void start(OpenOutbox outbox, long now) {
+        outbox.gathering = outbox.gathering.begin();
+        outbox.isRunning = true;
+        outbox.changedDuringRound = false;
+        outbox.startedAt = now;
+        outbox.dueAt = now + ASK_AGAIN.toNanos();
+        try {
+            threads.execute(() -> run(outbox));
+        } catch (RuntimeException noThread) {
+            failed(outbox, noThread);
+            end(outbox);
+        }
+    }
+
+    private void run(OpenOutbox outbox) {
+        synchronized (this) {
+            outbox.thread = Thread.currentThread();
+        }
+        try {
+            succeeded(outbox, round.test(outbox.organisation));
+        } catch (RuntimeException e) {
+            failed(outbox, e);
+        } finally {
+            end(outbox);
+        }
+    }
+
+    private synchronized void succeeded(OpenOutbox outbox, boolean rowsWait) {
+        long now = ticker.getAsLong();
+        if (outbox.failures > 0) {
+            LOG.log(Level.INFO, "sending for {0} works again", outbox.organisation);
+            outbox.failures = 0;
+        }
+        if (rowsWait) {
+            outbox.dueAt = outbox.changedDuringRound ? outbox.gathering.roundAt() : now + ASK_AGAIN.toNanos();
+        } else if (outbox.changedDuringRound) {
+            outbox.gathering = OutboxGatheringWindow.first(now);
+            outbox.dueAt = now;
+        } else {
+            outboxes.remove(outbox.organisation);
+        }
+    }
+
+    private synchronized void failed(OpenOutbox outbox, RuntimeException cause) {
+        outbox.dueAt = ticker.getAsLong() + BACKOFF.pause(outbox.failures).toNanos();
+        outbox.failures++;
+        if (outbox.failures == 1) {
+            LOG.log(Level.WARNING, "sending for " + outbox.organisation + " failed; it is tried again", cause);
+        } else {
+            LOG.info("sending for " + outbox.organisation + " failed " + outbox.failures
+                    + " times in a row, and pauses: " + cause);
+        }
+    }
+
+    private synchronized void end(OpenOutbox outbox) {
+        outbox.isRunning = false;
+        outbox.thread = null;
+        notifyAll();
     }
 }

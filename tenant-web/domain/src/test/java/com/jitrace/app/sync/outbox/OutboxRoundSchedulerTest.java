@@ -5,66 +5,96 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.testing.ManualClock;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class OutboxRoundSchedulerTest {
-    private static final OrganisationId BROKEN = new OrganisationId("a".repeat(32));
-    private static final OrganisationId SOUND = new OrganisationId("b".repeat(32));
+    private static final OrganisationId BUSY = id(1);
+    private static final OrganisationId OTHER = id(2);
+
     private final ManualClock clock = new ManualClock();
+    private final long start = clock.millis();
+
+    /** Rounds that have a thread and have not ended. */
+    private final Deque<Runnable> started = new ArrayDeque<>();
+
+    private final List<OrganisationId> sent = new ArrayList<>();
 
     @Test
-    void anOrganisationWhoseDatabaseIsLockedHoldsUpNoOther() throws InterruptedException {
-        CountDownLatch unlocked = new CountDownLatch(1);
-        CountDownLatch ended = new CountDownLatch(1);
-        try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            OutboxRoundScheduler rounds = new OutboxRoundScheduler(
-                    organisation -> {
-                        if (organisation.equals(BROKEN)) {
-                            await(unlocked);
-                            ended.countDown();
-                        }
-                        return false;
-                    },
-                    threads,
-                    clock);
-            assertThat(rounds.mayWait(BROKEN)).isTrue();
-            assertThat(rounds.mayWait(SOUND)).isFalse();
-            assertThat(rounds.mayWait(BROKEN)).as("its round still hangs").isTrue();
-            unlocked.countDown();
-            ended.await();
-        }
+    void aRoundThatLastsHoldsUpNoOtherOrganisationAndIsNotStartedTwice() {
+        OutboxRoundScheduler rounds = scheduler(organisation -> !sent.add(organisation), started::add);
+        change(rounds, BUSY);
+        change(rounds, BUSY);
+        change(rounds, OTHER);
+
+        assertThat(started).hasSize(2);
+        started.removeLast().run();
+        assertThat(sent).containsExactly(OTHER);
+    }
+
+    @Test
+    void aDecisionDuringARoundThatFoundNothingGetsAnotherRound() {
+        OutboxRoundScheduler rounds = scheduler(organisation -> !sent.add(organisation), started::add);
+        change(rounds, BUSY);
+        change(rounds, BUSY);
+        started.remove().run();
+        rounds.startDueRounds();
+        started.remove().run();
+        clock.move(Duration.ofMinutes(1));
+        rounds.startDueRounds();
+
+        assertThat(started).isEmpty();
+    }
+
+    @Test
+    void roundsThatHangLeaveTheirPlaces() {
+        OutboxRoundScheduler rounds = scheduler(organisation -> false, started::add);
+        IntStream.rangeClosed(0, OutboxRoundScheduler.AT_ONCE_MAX).forEach(number -> change(rounds, id(number)));
+        assertThat(started).hasSize(OutboxRoundScheduler.AT_ONCE_MAX);
+
+        clock.move(OutboxRoundScheduler.PLACE_HELD_MAX);
+        rounds.startDueRounds();
+
+        assertThat(started).hasSize(OutboxRoundScheduler.AT_ONCE_MAX + 1);
     }
 
     @Test
     void afterAFailureAnOrganisationPausesLongerEachTimeAndThenSendsAgain() {
         List<Long> tried = new ArrayList<>();
-        OutboxRoundScheduler rounds = new OutboxRoundScheduler(
+        OutboxRoundScheduler rounds = scheduler(
                 organisation -> {
-                    tried.add(clock.millis());
+                    tried.add(clock.millis() - start);
                     if (tried.size() <= 3) {
                         throw new IllegalStateException("no database");
                     }
                     return false;
                 },
-                Runnable::run,
-                clock);
-        long start = clock.millis();
-        while (rounds.mayWait(BROKEN)) {
+                Runnable::run);
+        while (tried.size() < 4 && clock.millis() - start < 20_000) {
+            change(rounds, BUSY);
             clock.move(Duration.ofMillis(500));
         }
-        assertThat(tried).containsExactly(start, start + 1_000, start + 3_000, start + 7_000);
+
+        assertThat(tried).containsExactly(0L, 1_000L, 3_000L, 7_000L);
     }
 
-    private static void await(CountDownLatch latch) {
-        try {
-            latch.await();
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
+    private OutboxRoundScheduler scheduler(Predicate<OrganisationId> round, Executor threads) {
+        return new OutboxRoundScheduler(round, threads, clock, () -> TimeUnit.MILLISECONDS.toNanos(clock.millis()));
+    }
+
+    private static void change(OutboxRoundScheduler rounds, OrganisationId organisation) {
+        rounds.changed(organisation, OutboxGatheringWindow.WaitLimits.USUAL);
+        rounds.startDueRounds();
+    }
+
+    private static OrganisationId id(int number) {
+        return new OrganisationId("%032x".formatted(number));
     }
 }
