@@ -3,6 +3,7 @@
 @param String secret
 @param java.util.List<String> done
 @param java.util.List<String> faults
+@param java.util.List<com.jitrace.app.supply.purchasing.SupplierSheetUploadService.Waiting> waiting
 @param com.jitrace.app.web.template.LegalLinks legal
 @param com.jitrace.app.web.template.TemplateContext parts
 !{var language = text.language();}
@@ -41,6 +42,14 @@
           <ul>@for(var fault : faults)<li>${fault}</li>@endfor</ul>
         </div>
       @endif
+      @for(var sheet : waiting)
+        <form id="waiting" method="post" action="${page}${language.tag()}" data-testid="sheet-waiting">
+          <p role="status"><strong>${text.say("sheet.link-waiting", sheet.filesDone(), sheet.files())}</strong></p>
+          <input type="hidden" name="secret" value="${secret}" />
+          <input type="hidden" name="waiting" value="${sheet.sheetId()}" />
+          <button>${text.say("sheet.link-continue")}</button>
+        </form>
+      @endfor
       <p>${text.say(link.target().allotment().hasMarks() ? "sheet.link-marks" : "sheet.link-labels")} ${text.say("sheet.link-columns")}</p>
       <form method="post" action="${page}${language.tag()}">
         <input type="hidden" name="secret" value="${secret}" />

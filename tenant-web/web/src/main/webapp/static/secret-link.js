@@ -15,6 +15,10 @@
     form.submit();
   }
 
+  // a supplier's sheet is recorded when its page asks again after the ZIP file is unpacked
+  const waiting = document.getElementById('waiting');
+  if (waiting) setTimeout(() => waiting.submit(), 5000);
+
   // a link to this page again differs at most after "#", so the browser would load nothing
   addEventListener('popstate', () => {
     if (hasSecret()) location.reload();

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Slots for one kind of work that takes much memory. Their number bounds the memory that all requests together take for it. Callers get slots
- * in the order in which they ask. Ask outside a transaction, because a waiting caller would keep its database connection from others.
+ * Slots for one kind of work that takes much memory. Their number bounds the memory that all requests together take for it. No {@link SlotOwner}
+ * can hold them all, and the one that holds least is served first. Ask outside a transaction, because a waiting caller would keep its database
+ * connection from others.
  */
 public final class MemoryWorkSlots {
     /** Each one that waits holds one of the server's 200 threads, which other requests need too. */
@@ -20,22 +20,35 @@ public final class MemoryWorkSlots {
     private static final Map<String, MemoryWorkSlots> KNOWN = new ConcurrentHashMap<>();
 
     private final String kind;
-    private final int count;
+    private final int share;
+    private final int spare;
+    private final int waitingMax;
     private final long waitMillisMax;
-    private final Semaphore free;
+    private final FairSlotQueue queue;
 
     /**
      * @param kind the kind of work, as monitoring names it
-     * @param count how many callers work at the same time
+     * @param share how many callers work at the same time; one further slot is for an owner that holds none
      * @param waitMillisMax how long a caller waits for a slot
      */
-    public MemoryWorkSlots(String kind, int count, long waitMillisMax) {
-        if (count < 1 || waitMillisMax < 0) {
-            throw new IllegalArgumentException(count + " slots and a wait of " + waitMillisMax + " ms");
+    public MemoryWorkSlots(String kind, int share, long waitMillisMax) {
+        this(kind, share, 1, WAITING_MAX, waitMillisMax);
+    }
+
+    /**
+     * @param spare further slots, for owners that hold none
+     * @param waitingMax behind so many callers, an owner that has several of them is refused at once
+     */
+    public MemoryWorkSlots(String kind, int share, int spare, int waitingMax, long waitMillisMax) {
+        if (share < 1 || spare < 0 || waitMillisMax < 0) {
+            throw new IllegalArgumentException(
+                    share + " slots, " + spare + " spare ones and a wait of " + waitMillisMax + " ms");
         }
-        this.count = count;
+        this.share = share;
+        this.spare = spare;
+        this.waitingMax = waitingMax;
         this.waitMillisMax = waitMillisMax;
-        this.free = new Semaphore(count, true);
+        this.queue = new FairSlotQueue(share + spare, spare);
         this.kind = kind;
         KNOWN.put(kind, this);
     }
@@ -47,10 +60,33 @@ public final class MemoryWorkSlots {
         }
     }
 
-    /** A slot that is taken; close it once. */
+    /** A slot that is taken. Closing it again does nothing. */
     public interface Slot extends AutoCloseable {
         @Override
         void close();
+    }
+
+    /** Several slots that were taken together. Not thread-safe. */
+    final class Taken implements Slot {
+        private final String owner;
+        private int slots;
+
+        private Taken(String owner, int slots) {
+            this.owner = owner;
+            this.slots = slots;
+        }
+
+        void keepAtMost(int kept) {
+            if (kept < slots) {
+                queue.giveBack(owner, slots - kept);
+                slots = kept;
+            }
+        }
+
+        @Override
+        public void close() {
+            keepAtMost(0);
+        }
     }
 
     /** For work that throws checked exceptions. Throws {@link NoFreeSlotException} when no slot becomes free in time. */
@@ -59,34 +95,22 @@ public final class MemoryWorkSlots {
     }
 
     /** Takes several slots, all or none. */
-    Slot take(int slots) {
-        if (!areTaken(slots)) {
-            throw new NoFreeSlotException(count, waitMillisMax);
-        }
-        return () -> free.release(slots);
+    Taken take(int slots) {
+        return tryTake(slots, waitMillisMax, waitingMax).orElseThrow(this::noFreeSlot);
     }
 
     /** The same without a limit for the wait; throws {@link NoFreeSlotException} only when the thread is interrupted. */
-    Slot await(int slots) {
-        try {
-            free.acquire(slots);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new NoFreeSlotException(count, waitMillisMax);
-        }
-        return () -> free.release(slots);
+    Taken await(int slots) {
+        return tryTake(slots, Long.MAX_VALUE, Integer.MAX_VALUE).orElseThrow(this::noFreeSlot);
     }
 
     /** The same for callers that have an answer of their own for a busy server: empty when no slot becomes free in time. */
     public <T> Optional<T> tryWork(Supplier<T> work) {
-        if (!areTaken(1)) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(work.get());
-        } finally {
-            free.release();
-        }
+        return tryTake(1, waitMillisMax, waitingMax).map(slot -> {
+            try (slot) {
+                return work.get();
+            }
+        });
     }
 
     /** The slots of each kind of work that was asked for since the start. */
@@ -100,25 +124,37 @@ public final class MemoryWorkSlots {
 
     /** How many callers work now. */
     public int taken() {
-        return count - free.availablePermits();
+        return count() - queue.free();
     }
 
     /** How many callers can work at the same time. */
     public int count() {
-        return count;
+        return share + spare;
+    }
+
+    /** How many of them can have the same owner. */
+    public int share() {
+        return share;
     }
 
     /** How many callers wait for a slot now. */
     public int waiting() {
-        return free.getQueueLength();
+        return queue.waiting();
     }
 
-    private boolean areTaken(int slots) {
+    private Optional<Taken> tryTake(int slots, long millisMax, int callersMax) {
+        String owner = SlotOwner.current();
         try {
-            return free.getQueueLength() < WAITING_MAX && free.tryAcquire(slots, waitMillisMax, TimeUnit.MILLISECONDS);
+            return queue.take(owner, slots, TimeUnit.MILLISECONDS.toNanos(millisMax), callersMax)
+                    ? Optional.of(new Taken(owner, slots))
+                    : Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return false;
+            return Optional.empty();
         }
+    }
+
+    private NoFreeSlotException noFreeSlot() {
+        return new NoFreeSlotException(share, waitMillisMax);
     }
 }

@@ -14,10 +14,18 @@ public final class ReadMemoryBudget {
     private static final long MEBIBYTE = 1L << 20;
     private static final long WAIT_MILLIS_MAX = 10_000;
 
+    private static final int MEBIBYTES =
+            (int) Math.max(1, (Runtime.getRuntime().maxMemory() - SERVER_BYTES) / MEBIBYTE);
+
+    /** For an owner that holds no other reservation. */
+    private static final int SPARE_MEBIBYTES = MEBIBYTES / 10;
+
     /** One slot is one mebibyte. */
     public static final MemoryWorkSlots SLOTS = new MemoryWorkSlots(
             "mebibytes for reading",
-            (int) Math.max(1, (Runtime.getRuntime().maxMemory() - SERVER_BYTES) / MEBIBYTE),
+            MEBIBYTES - SPARE_MEBIBYTES,
+            SPARE_MEBIBYTES,
+            MemoryWorkSlots.WAITING_MAX,
             WAIT_MILLIS_MAX);
 
     private ReadMemoryBudget() {}
@@ -30,6 +38,13 @@ public final class ReadMemoryBudget {
     /** For background work, which waits as long as it takes. */
     public static MemoryWorkSlots.Slot await(long bytes) {
         return bytes <= SMALL_BYTES_MAX ? () -> {} : SLOTS.await(mebibytes(bytes));
+    }
+
+    /** Gives back what a reservation has beyond these bytes. */
+    public static void shrink(MemoryWorkSlots.Slot reservation, long bytes) {
+        if (reservation instanceof MemoryWorkSlots.Taken taken) {
+            taken.keepAtMost(mebibytes(bytes));
+        }
     }
 
     /** Whether this server could ever reserve so much. */

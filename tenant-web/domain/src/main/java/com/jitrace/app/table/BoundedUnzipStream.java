@@ -12,11 +12,13 @@ final class BoundedUnzipStream extends FilterInputStream {
     private static final int PIECE_BYTES_MAX = 1 << 20;
 
     private final CRC32 checksum = new CRC32();
+    private final int bytesMax;
     private int left;
     private int pieceLeft = PIECE_BYTES_MAX;
 
     BoundedUnzipStream(int bytesMax) {
         super(InputStream.nullInputStream());
+        this.bytesMax = bytesMax;
         left = bytesMax;
     }
 
@@ -59,6 +61,7 @@ final class BoundedUnzipStream extends FilterInputStream {
     private void count(int read) throws IOException {
         left -= read;
         pieceLeft -= read;
+        SmallTableReading.noteUnpacked((long) bytesMax - left);
         if (left < 0 || pieceLeft < 0) {
             throw new IOException("the file unpacks to too many bytes");
         }

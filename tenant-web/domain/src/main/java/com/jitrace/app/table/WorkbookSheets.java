@@ -66,6 +66,7 @@ final class WorkbookSheets {
 
     void put(int line, int column, String text) throws IOException, UnreadableTableException {
         bytesLeft -= utf8Bytes(text);
+        SmallTableReading.noteText((long) XlsxWorkbookReader.TABLE_BYTES_MAX - bytesLeft);
         if (bytesLeft < 0) {
             throw new IOException("the cells have more than " + XlsxWorkbookReader.TABLE_BYTES_MAX + " bytes of text");
         }

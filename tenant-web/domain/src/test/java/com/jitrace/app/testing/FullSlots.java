@@ -8,7 +8,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 
-/** Keeps all slots taken until it is closed, as requests do that work in them. */
+/** Keeps all slots of the visitors' share taken until it is closed, as requests do that work in them. */
 public final class FullSlots implements AutoCloseable {
     private static final Duration LOOK = Duration.ofMillis(2);
 
@@ -20,8 +20,8 @@ public final class FullSlots implements AutoCloseable {
     /** Returns when all slots are taken. */
     public static FullSlots of(MemoryWorkSlots slots) throws InterruptedException {
         FullSlots full = new FullSlots();
-        CountDownLatch taken = new CountDownLatch(slots.count());
-        for (int i = 0; i < slots.count(); i++) {
+        CountDownLatch taken = new CountDownLatch(slots.share());
+        for (int i = 0; i < slots.share(); i++) {
             full.workers.add(Thread.ofPlatform().daemon().start(() -> slots.work(() -> full.stay(taken))));
         }
         taken.await();

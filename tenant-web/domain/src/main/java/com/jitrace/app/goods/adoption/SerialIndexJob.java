@@ -70,6 +70,11 @@ class SerialIndexJob implements JobHandler {
     }
 
     @Override
+    public long smallStepsMax() {
+        return 10_000;
+    }
+
+    @Override
     public JobResult run(JobRun run) throws IOException, InterruptedException {
         String ref = run.parameters().text("batch");
         SerialAdoption adoption = databases

@@ -63,6 +63,11 @@ public class CodeExportJob implements JobHandler {
     }
 
     @Override
+    public long smallStepsMax() {
+        return 50_000;
+    }
+
+    @Override
     public JobResult run(JobRun run) throws IOException {
         CodeExport export = CodeExport.read(run.parameters());
         BatchCodeGenerator codes = codes(run, export.ref(), export.last() - export.first() + 1);

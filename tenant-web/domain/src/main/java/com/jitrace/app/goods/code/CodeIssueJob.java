@@ -88,6 +88,11 @@ public class CodeIssueJob implements JobHandler {
     }
 
     @Override
+    public long smallStepsMax() {
+        return 50_000;
+    }
+
+    @Override
     public JobResult run(JobRun run) throws InterruptedException {
         String ref = run.parameters().text("batch");
         Optional<Unissued> codes = databases.inTransaction(run.organisation(), () -> unissued(run.organisation(), ref));

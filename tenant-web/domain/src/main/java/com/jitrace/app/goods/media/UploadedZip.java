@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.media;
 
+import com.jitrace.app.limit.NoFreeSlotException;
+import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.LocalisableMessage;
@@ -31,12 +33,16 @@ public final class UploadedZip {
         }
     }
 
-    private final boolean wasSent;
+    private static final String NOT_SENT = "archive.none";
+
+    /** The key of the text that says why it has no files, if it has none. */
+    private final String whyEmpty;
+
     private final Map<String, Set<UploadedZipEntry>> byName = new HashMap<>();
     private final Map<String, Set<UploadedZipEntry>> byStem = new HashMap<>();
 
-    UploadedZip(boolean wasSent, List<UploadedZipEntry> entries) {
-        this.wasSent = wasSent;
+    private UploadedZip(String whyEmpty, List<UploadedZipEntry> entries) {
+        this.whyEmpty = whyEmpty;
         for (UploadedZipEntry entry : entries) {
             entry.readings().map(UploadedZip::folded).forEach(path -> {
                 add(byName, withoutFolders(path), entry);
@@ -45,11 +51,24 @@ public final class UploadedZip {
         }
     }
 
-    /** @param id "" if no ZIP file came with the sheet. Call it outside transactions. */
+    /**
+     * Call it outside transactions. Throws {@link NoFreeSlotException} while a job unpacks the file, so that a program sends its sheet again.
+     *
+     * @param id "" if no ZIP file came with the sheet
+     */
     public static UploadedZip of(UploadedZipRepository uploadedZipRepository, UnitOfWork unitOfWork, String id) {
-        return new UploadedZip(
-                !id.isEmpty(),
-                id.isEmpty() ? List.of() : unitOfWork.inTransaction(() -> uploadedZipRepository.entries(id)));
+        if (id.isEmpty()) {
+            return new UploadedZip(NOT_SENT, List.of());
+        }
+        return unitOfWork.readOnly(() -> {
+            Job.State state = uploadedZipRepository.jobState(id).orElse(Job.State.DONE);
+            List<UploadedZipEntry> entries = uploadedZipRepository.entries(id);
+            return switch (state) {
+                case WAITING, RUNNING -> throw new NoFreeSlotException(1, 0);
+                case FAILED, CANCELLED -> new UploadedZip("archive.not-unpacked", entries);
+                case DONE -> new UploadedZip("archive.expired", entries);
+            };
+        });
     }
 
     private static void add(Map<String, Set<UploadedZipEntry>> index, String key, UploadedZipEntry entry) {
@@ -69,7 +88,7 @@ public final class UploadedZip {
     }
 
     public boolean wasSent() {
-        return wasSent;
+        return !whyEmpty.equals(NOT_SENT);
     }
 
     /** The file with this path, name, or name without its ending. A SHA-256 stands for itself. */
@@ -77,7 +96,7 @@ public final class UploadedZip {
         String path = folded(cell);
         Set<UploadedZipEntry> entries = candidates(path);
         if (entries.isEmpty()) {
-            String cause = !wasSent ? "archive.none" : byName.isEmpty() ? "archive.expired" : "archive.no-such-file";
+            String cause = byName.isEmpty() ? whyEmpty : "archive.no-such-file";
             return Hash.isHex(path) ? new Found(path, "") : new Missing(LocalisableMessage.of(cause, cell));
         } else if (entries.stream().map(UploadedZipEntry::hash).distinct().count() > 1) {
             return new Missing(LocalisableMessage.of("archive.several", cell));

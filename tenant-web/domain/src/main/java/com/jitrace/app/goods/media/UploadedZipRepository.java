@@ -1,9 +1,11 @@
 package com.jitrace.app.goods.media;
 
+import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.hibernate.Session;
 
@@ -30,6 +32,19 @@ public class UploadedZipRepository {
                         })
                         .toList(),
                 "");
+    }
+
+    long openJobs() {
+        return Sql.of(
+                        "SELECT COUNT(*) FROM job WHERE state IN ('WAITING', 'RUNNING') AND kind = ?",
+                        UploadedZipJob.KIND)
+                .number(session);
+    }
+
+    /** Empty for an archive that its request has unpacked. */
+    Optional<Job.State> jobState(String id) {
+        return Sql.of("SELECT state FROM job WHERE id = ? AND kind = ?", Sql.ascii(id), UploadedZipJob.KIND)
+                .first(session, row -> Job.State.valueOf(row.getString("state")));
     }
 
     List<UploadedZipEntry> entries(String id) {

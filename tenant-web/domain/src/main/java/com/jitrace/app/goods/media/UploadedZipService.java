@@ -1,30 +1,27 @@
 package com.jitrace.app.goods.media;
 
-import com.jitrace.app.goods.media.kind.MediaKind;
 import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.app.limit.NoFreeSlotException;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.job.Job;
+import com.jitrace.app.organisation.job.JobRequest;
+import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.text.LocalisableMessage;
+import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
-import java.util.zip.CRC32;
-import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipEntry;
-import java.util.zip.ZipException;
-import java.util.zip.ZipFile;
 
 /** Stores the documents and pictures of an uploaded ZIP file. A file that is refused stops only the rows that name it. */
 @ApplicationScoped
@@ -37,22 +34,30 @@ public class UploadedZipService {
     /** Of all pictures together. Decoding takes its time for each pixel, however few bytes a picture has. */
     static final long MEGAPIXELS_MAX = 1_000;
 
+    /** A request unpacks so much itself, within seconds. More is left to a job. */
+    static final int FILES_AT_ONCE_MAX = 100;
+
+    static final long MEGAPIXELS_AT_ONCE_MAX = 50;
+
+    /** Of one organisation; each keeps its ZIP file on disk. */
+    static final int OPEN_JOBS_MAX = 10;
+
     private static final int AT_ONCE_MAX = 2;
     private static final long WAIT_MILLIS_MAX = 1_000;
 
-    /** Not those of single uploads, because a ZIP file can take minutes. */
+    /** Not those of single uploads, because a ZIP file takes longer. */
     private static final MemoryWorkSlots SLOTS = new MemoryWorkSlots("ZIP files", AT_ONCE_MAX, WAIT_MILLIS_MAX);
 
     /** With folders and the files that systems add. */
     private static final int ENTRIES_MAX = 4 * FILES_MAX;
 
-    private static final Pattern ADDED_BY_SYSTEM =
-            Pattern.compile("(?is)(.*/)?(__MACOSX/.*|\\._[^/]*|\\.DS_Store|Thumbs\\.db|desktop\\.ini)|.*[/]");
-
     public sealed interface Outcome {}
 
     /** @param id for {@link UploadedZip#OPTION} */
     public record Stored(String id, List<UploadedZipEntry> entries) implements Outcome {}
+
+    /** @param id of the job that stores the files, and for {@link UploadedZip#OPTION} once that is done */
+    public record Unpacking(String id) implements Outcome {}
 
     public record Refused(LocalisableMessage why) implements Outcome {}
 
@@ -60,16 +65,21 @@ public class UploadedZipService {
     private final UnitOfWork unitOfWork;
     private final MediaUploadService mediaUploadService;
     private final UploadedZipRepository uploadedZipRepository;
+    private final JobService jobService;
 
     @Inject
     UploadedZipService(
-            UnitOfWork unitOfWork, MediaUploadService mediaUploadService, UploadedZipRepository uploadedZipRepository) {
+            UnitOfWork unitOfWork,
+            MediaUploadService mediaUploadService,
+            UploadedZipRepository uploadedZipRepository,
+            JobService jobService) {
+        this.jobService = jobService;
         this.unitOfWork = unitOfWork;
         this.mediaUploadService = mediaUploadService;
         this.uploadedZipRepository = uploadedZipRepository;
     }
 
-    /** Throws {@link NoFreeSlotException} while the organisation uploads another ZIP file, or too many others do. */
+    /** Throws {@link NoFreeSlotException} while the organisation uploads another ZIP file or has too many waiting, or too many others upload one. */
     public Outcome upload(InputStream upload) {
         OrganisationId sender = unitOfWork.user().organisation();
         if (!uploading.add(sender)) {
@@ -77,68 +87,61 @@ public class UploadedZipService {
         }
         try (MemoryWorkSlots.Slot slot = SLOTS.take();
                 UploadFile spooled = UploadFile.of(upload, BYTES_MAX)) {
-            return spooled.bytes() > BYTES_MAX ? tooLarge() : unpack(spooled.file());
+            return spooled.bytes() > BYTES_MAX ? tooLarge() : accept(spooled.file());
         } finally {
             uploading.remove(sender);
         }
     }
 
-    private Outcome unpack(Path file) {
-        try (ZipFile zip = new ZipFile(file.toFile(), StandardCharsets.ISO_8859_1)) {
-            if (zip.size() > ENTRIES_MAX) {
+    /** The job that has not yet stored the files of this archive, if there is one. */
+    public Optional<Job> unpacking(String id) {
+        return jobService.find(id).filter(job -> job.kind().equals(UploadedZipJob.KIND) && !job.isOver());
+    }
+
+    private Outcome accept(Path file) {
+        try (OpenZipFile zip = new OpenZipFile(file)) {
+            if (zip.entryCount() > ENTRIES_MAX) {
                 return tooLarge();
             }
-            List<? extends ZipEntry> files = zip.stream()
-                    .filter(entry -> entry.getName().length() <= UploadedZipEntry.PATH_CHARACTERS_MAX)
-                    .filter(entry -> !ADDED_BY_SYSTEM.matcher(entry.getName()).matches())
-                    .toList();
+            List<? extends ZipEntry> files = zip.files();
             if (files.isEmpty()) {
                 return new Refused(LocalisableMessage.of("archive.empty"));
             } else if (files.size() > FILES_MAX
                     || files.stream().mapToDouble(ZipEntry::getSize).sum() > UNPACKED_BYTES_MAX) {
                 return tooLarge();
-            } else if (pixels(zip, files) > MEGAPIXELS_MAX * 1_000_000) {
+            }
+            long pixels = zip.pixels();
+            if (pixels > MEGAPIXELS_MAX * 1_000_000) {
                 return new Refused(LocalisableMessage.of("archive.too-many-pixels", MEGAPIXELS_MAX));
             }
-            List<UploadedZipEntry> entries = new ArrayList<>();
-            for (ZipEntry entry : files) {
-                entries.add(UploadedZipEntry.of(entry.getName(), take(zip, entry)));
-            }
-            String id = unitOfWork.newId();
-            return unitOfWork.inTransaction(() -> {
-                uploadedZipRepository.add(id, entries, unitOfWork.now());
-                return new Stored(id, entries);
-            });
+            return files.size() > FILES_AT_ONCE_MAX || pixels > MEGAPIXELS_AT_ONCE_MAX * 1_000_000
+                    ? startJob(file, files.size())
+                    : unpack(zip);
         } catch (IOException e) {
             return new Refused(LocalisableMessage.of("archive.unreadable"));
         }
     }
 
-    private static long pixels(ZipFile zip, List<? extends ZipEntry> files) throws IOException {
-        long pixels = 0;
-        for (ZipEntry entry : files) {
-            if (entry.getSize() <= ReencodedPicture.UPLOAD_BYTES_MAX) {
-                pixels += ReencodedPicture.pixelsToDecode(content(zip, entry));
-            }
+    private Unpacking startJob(Path file, int files) {
+        if (unitOfWork.readOnly(uploadedZipRepository::openJobs) >= OPEN_JOBS_MAX) {
+            throw new NoFreeSlotException(OPEN_JOBS_MAX, 0);
         }
-        return pixels;
+        return new Unpacking(jobService
+                .startWithInput(
+                        new JobRequest(UploadedZipJob.KIND, String.valueOf(files), CanonicalJson.EMPTY, files), file)
+                .id());
     }
 
-    private MediaUploadService.Taking take(ZipFile zip, ZipEntry entry) throws IOException {
-        return entry.getSize() > MediaKind.PDF.bytesMax()
-                ? MediaUploadService.tooLarge(MediaKind.PDF)
-                : mediaUploadService.examineDocument(unitOfWork.user(), new ByteArrayInputStream(content(zip, entry)));
-    }
-
-    /** Reads no more than the directory states, whatever the entry unpacks to. */
-    private static byte[] content(ZipFile zip, ZipEntry entry) throws IOException {
-        try (CheckedInputStream in = new CheckedInputStream(zip.getInputStream(entry), new CRC32())) {
-            byte[] content = in.readNBytes((int) Math.max(0, entry.getSize()));
-            if (in.getChecksum().getValue() != entry.getCrc()) {
-                throw new ZipException("an entry does not fit its checksum");
-            }
-            return content;
+    private Stored unpack(OpenZipFile zip) throws IOException {
+        List<UploadedZipEntry> entries = new ArrayList<>();
+        for (ZipEntry entry : zip.files()) {
+            entries.add(zip.store(entry, mediaUploadService, unitOfWork.user()));
         }
+        String id = unitOfWork.newId();
+        return unitOfWork.inTransaction(() -> {
+            uploadedZipRepository.add(id, entries, unitOfWork.now());
+            return new Stored(id, entries);
+        });
     }
 
     private static Refused tooLarge() {

@@ -58,6 +58,11 @@ class NfcSetupFileJob implements JobHandler {
     }
 
     @Override
+    public long smallStepsMax() {
+        return 10_000;
+    }
+
+    @Override
     public JobResult run(JobRun run) throws IOException {
         OrganisationId brand = run.organisation();
         String ref = run.parameters().text("batch");

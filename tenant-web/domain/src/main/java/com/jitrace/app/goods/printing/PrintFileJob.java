@@ -52,6 +52,11 @@ class PrintFileJob implements JobHandler {
     }
 
     @Override
+    public long smallStepsMax() {
+        return 2_000;
+    }
+
+    @Override
     public JobResult run(JobRun run) throws IOException {
         PrintOrder order = printOrderAccess.at(
                 run.organisation(),

@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.account;
 
+import com.jitrace.app.limit.SlotOwner;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.security.enterprise.SecurityContext;
@@ -39,6 +40,7 @@ public class CurrentUser {
     /** Sets the user of this request context, and where the work comes from. */
     public void actAs(SignedInUser actor, UserActionChannel from) {
         named = actor;
+        SlotOwner.change(actor.organisationId());
         origin = from;
     }
 

@@ -9,6 +9,9 @@ public enum WorkKind {
     EVENTS(4, 1, Duration.ofSeconds(150)),
     /** No lease is renewed during a transaction, so it is longer than the longest. */
     JOBS(3, 2, Duration.ofSeconds(150)),
+
+    /** A lane beside {@link #JOBS} for those that end within seconds. They have the lease of all jobs. */
+    SMALL_JOBS(3, 1, Duration.ZERO),
     /** The lease is longer than a look-up of the name and an attempt together. */
     WEBHOOKS(16, 2, Duration.ofMinutes(1)),
     /** A run holds a file in memory. The lease is longer than a run, whose steps are all bounded. */

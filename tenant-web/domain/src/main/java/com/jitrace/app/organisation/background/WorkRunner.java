@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.background;
 
+import com.jitrace.app.limit.SlotOwner;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -102,7 +103,8 @@ public class WorkRunner implements BackgroundWorker {
 
     private NextWorkTurn run(WorkKind kind, WorkTurn turn) {
         Optional<NextWorkTurn> next = Optional.empty();
-        try {
+        try (SlotOwner.Scope owner = SlotOwner.enter(
+                kind.isPeriodic() ? SlotOwner.NOBODY : turn.organisation().value())) {
             next = Optional.of(
                     learnsOfPayingBrand(turn.organisation())
                             ? NextWorkTurn.AT_ONCE

@@ -80,7 +80,7 @@ public class DirectImportService {
             FileRequest request, byte[] bytes, ImportFileCheck.Window window, ImportMemorySlot slot)
             throws UnreadableTableException {
         Importer importer = importerRegistry.of(request.kind());
-        ImportTable table = slot.admitting(importer.read(bytes, request.options()));
+        ImportTable table = slot.read(importer, bytes, request.options());
         if (table.rows().isEmpty() && !importer.mayBeEmpty()) {
             throw new UnreadableTableException("table.empty");
         }

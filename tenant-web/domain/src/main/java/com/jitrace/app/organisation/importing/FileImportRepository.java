@@ -104,6 +104,11 @@ class FileImportRepository {
                 .toList();
     }
 
+    long storedBytes(String id) {
+        return Sql.of("SELECT LENGTH(content) + COALESCE(LENGTH(sealed_content), 0) FROM file_import WHERE id = ?", id)
+                .number(session);
+    }
+
     ImportTable table(String id) {
         String text = Sql.of("SELECT content, sealed_content FROM file_import WHERE id = ?", id)
                 .first(

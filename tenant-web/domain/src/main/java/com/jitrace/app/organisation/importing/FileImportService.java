@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** Imports a file step by step: it is uploaded, previewed, corrected, and committed once, however often the request is repeated. */
 @ApplicationScoped
@@ -67,7 +66,7 @@ public class FileImportService {
             throws UnreadableTableException {
         Importer importer = importerRegistry.of(kind);
         try (ImportMemorySlot slot = ImportMemorySlot.forRequest()) {
-            ImportTable table = slot.admitting(importer.read(bytes, options));
+            ImportTable table = slot.read(importer, bytes, options);
             if (table.rows().isEmpty()) {
                 throw new UnreadableTableException("table.empty");
             }
@@ -124,12 +123,8 @@ public class FileImportService {
     }
 
     private ImportResult receipt(StagedFile file) {
-        Supplier<ImportResult> read = () -> staged(files -> ImportResult.Receipt.repeated(file, files));
-        if (file.leftOut().isEmpty()) {
-            return read.get();
-        }
         try (ImportMemorySlot slot = ImportMemorySlot.forRequest()) {
-            return read.get();
+            return ImportResult.Receipt.repeated(file, () -> table(file, slot));
         }
     }
 
@@ -246,7 +241,9 @@ public class FileImportService {
     }
 
     private ImportTable table(StagedFile file, ImportMemorySlot slot) {
-        return slot.holding(staged(files -> files.table(file.id())));
+        return slot.load(
+                unitOfWork.readOnly(() -> fileImportRepository.storedBytes(file.id())),
+                () -> staged(files -> files.table(file.id())));
     }
 
     private <T> T staged(Function<FileImportRepository, T> work) {

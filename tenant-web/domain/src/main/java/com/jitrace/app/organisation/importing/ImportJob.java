@@ -60,6 +60,11 @@ public class ImportJob implements JobHandler {
     }
 
     @Override
+    public long smallStepsMax() {
+        return 2_000;
+    }
+
+    @Override
     public boolean handles(String kind) {
         return importerRegistry.find(kind).isPresent();
     }
@@ -77,7 +82,9 @@ public class ImportJob implements JobHandler {
 
     private JobResult run(JobRun run, StagedFile file, ImportMemorySlot slot) {
         Importer importer = importerRegistry.of(run.kind());
-        ImportTable table = slot.holding(unitOfWork.inTransaction(() -> fileImportRepository.table(file.id())));
+        ImportTable table = slot.load(
+                unitOfWork.readOnly(() -> fileImportRepository.storedBytes(file.id())),
+                () -> unitOfWork.inTransaction(() -> fileImportRepository.table(file.id())));
         JobResult finished = new JobResult.Finished(Optional.empty(), file.id());
         if (file.stage() == StagedFile.Stage.RECORDED || table.rows().isEmpty()) {
             return finished;

@@ -30,7 +30,12 @@ public sealed interface ImportResult {
         }
 
         static Receipt repeated(StagedFile file, FileImportRepository files) {
-            return new Receipt(file, true, leftOut(file, () -> files.table(file.id())), List.of());
+            return repeated(file, () -> files.table(file.id()));
+        }
+
+        /** @param table is loaded only if rows were left out */
+        static Receipt repeated(StagedFile file, Supplier<ImportTable> table) {
+            return new Receipt(file, true, leftOut(file, table), List.of());
         }
 
         private static List<Integer> leftOut(StagedFile file, Supplier<ImportTable> table) {

@@ -47,6 +47,7 @@ public class Job {
     private boolean cancelAsked;
     private long done;
     private long total;
+    private boolean small;
     private int starts;
     private @Nullable String reason;
     private @Nullable String argument;
@@ -187,6 +188,15 @@ public class Job {
     /** Time of the end, or 0. */
     public long endedAt() {
         return endedAt;
+    }
+
+    /** Lets it run in the lane for small jobs too. */
+    void markSmall() {
+        small = true;
+    }
+
+    boolean isSmall() {
+        return small;
     }
 
     int starts() {

@@ -26,7 +26,12 @@ class JobFinisher {
             publishEnd(job);
         }
         dropFile(organisation, job);
+        dropInput(organisation, job);
         jobHandlerRegistry.of(job.kind()).givenUp(job.parameters());
+    }
+
+    void dropInput(OrganisationId organisation, Job job) {
+        folder.deleteInput(organisation, job);
     }
 
     void publishEnd(Job job) {

@@ -29,6 +29,18 @@ public record JobFolder(Path root) {
         return folder.resolve(name);
     }
 
+    /** The uploaded file on which a job works has the job's id as its name. */
+    Path input(OrganisationId organisation, String jobId) {
+        return file(organisation, jobId);
+    }
+
+    /** For a job that has ended. */
+    void deleteInput(OrganisationId organisation, Job job) {
+        if (job.parameters().get(JobRequest.WITH_INPUT).isPresent()) {
+            delete(organisation, job.id());
+        }
+    }
+
     void delete(OrganisationId organisation, String name) {
         try {
             Files.deleteIfExists(file(organisation, name));

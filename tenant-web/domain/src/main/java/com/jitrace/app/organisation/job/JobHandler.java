@@ -16,6 +16,11 @@ public interface JobHandler {
         return kind().equals(kind);
     }
 
+    /** A job of up to so many steps ends within seconds, and need not wait for long ones. It is 0 where the steps do not tell the time. */
+    default long smallStepsMax() {
+        return 0;
+    }
+
     /**
      * Does the work on a thread of its own, in the name of the user who started the job. Call {@link JobRun#progress} at least once a second. After
      * an exception, users see only a reference to the log.

@@ -54,10 +54,12 @@ public class JobRepository {
         session.flush();
     }
 
-    List<String> waitingIds() {
+    List<String> waitingIds(boolean onlySmall) {
         return session.createQuery(
-                        "select j.id from Job j where j.state = :waiting order by j.createdAt, j.id", String.class)
+                        "select j.id from Job j where j.state = :waiting and j.small in (true, :onlySmall) order by j.createdAt, j.id",
+                        String.class)
                 .setParameter("waiting", Job.State.WAITING)
+                .setParameter("onlySmall", onlySmall)
                 .setMaxResults(1)
                 .list();
     }

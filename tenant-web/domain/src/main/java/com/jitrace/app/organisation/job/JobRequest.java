@@ -13,6 +13,7 @@ import com.jitrace.chain.entry.CanonicalJson;
 public record JobRequest(String kind, String subject, CanonicalJson parameters, long total) {
     static final int SUBJECT_CHARACTERS_MAX = 120;
     static final String PERSONAL = "personal";
+    static final String WITH_INPUT = "withInput";
 
     public JobRequest {
         if (!kind.matches("[a-z.-]{1,40}")) {
@@ -24,6 +25,10 @@ public record JobRequest(String kind, String subject, CanonicalJson parameters, 
         if (total < 1) {
             throw new IllegalArgumentException("a job has at least one step, not " + total);
         }
+    }
+
+    JobRequest withInput() {
+        return new JobRequest(kind, subject, parameters.with(WITH_INPUT, 1), total);
     }
 
     /** The same job with a file that only its starter gets. */

@@ -20,17 +20,17 @@ public final class JobRun {
 
     private final Job job;
     private final SignedInUser who;
-    private final Path file;
+    private final JobFolder folder;
     private final Clock clock;
     private final Ledger ledger;
     private final JobRepository jobRepository;
     private long writtenAt;
 
-    JobRun(JobRepository jobRepository, Job job, SignedInUser who, Path file, Clock clock, Ledger ledger) {
+    JobRun(JobRepository jobRepository, Job job, SignedInUser who, JobFolder folder, Clock clock, Ledger ledger) {
         this.jobRepository = jobRepository;
         this.job = job;
         this.who = who;
-        this.file = file;
+        this.folder = folder;
         this.clock = clock;
         this.ledger = ledger;
         this.writtenAt = clock.millis();
@@ -59,7 +59,12 @@ public final class JobRun {
 
     /** The path for the result file, if the job writes one; it can be downloaded only when the job is done. */
     public Path file() {
-        return file;
+        return folder.file(organisation(), String.valueOf(job.resultFile()));
+    }
+
+    /** The file that was given to {@link JobService#startWithInput}. It is missing after a restore, and is deleted when the job ends. */
+    public Path input() {
+        return folder.input(organisation(), job.id());
     }
 
     /** Reports the progress; throws {@link JobStoppedException} when the job must stop. It is cheap and can be called for every item. */

@@ -52,7 +52,7 @@ class JobRunner {
                 jobRepository,
                 job,
                 who,
-                folder.file(organisation, String.valueOf(job.resultFile())),
+                folder,
                 clock,
                 (done, total) -> jobStateRecorder.progress(organisation, job, done, total));
         try {

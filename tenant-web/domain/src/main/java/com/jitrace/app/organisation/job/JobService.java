@@ -11,6 +11,9 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -69,6 +72,22 @@ public class JobService {
         return unitOfWork.inTransaction(() -> start(order));
     }
 
+    /** The same with an uploaded file, which is moved to where each web node finds it. The job reads it at {@link JobRun#input}. */
+    public Job startWithInput(JobRequest order, Path upload) {
+        SignedInUser who = unitOfWork.user();
+        String id = unitOfWork.newId();
+        try {
+            Files.move(upload, folder.input(who.organisation(), id));
+            return unitOfWork.inTransaction(() -> add(id, who, order.withInput()));
+        } catch (IOException e) {
+            folder.delete(who.organisation(), id);
+            throw new UncheckedIOException("the input of a job cannot be stored", e);
+        } catch (RuntimeException e) {
+            folder.delete(who.organisation(), id);
+            throw e;
+        }
+    }
+
     /** Adds a job in the caller's transaction on the organisation's database; it starts after the commit. */
     public Job start(JobRequest order) {
         return startFor(unitOfWork.user(), order);
@@ -76,10 +95,19 @@ public class JobService {
 
     /** The same in the name of a user of the organisation in whose database the session works; the caller has checked the permission. */
     public Job startFor(SignedInUser who, JobRequest order) {
-        jobHandlerRegistry.of(order.kind());
-        Job job = new Job(unitOfWork.newId(), who, order, unitOfWork.now());
+        return add(unitOfWork.newId(), who, order);
+    }
+
+    private Job add(String id, SignedInUser who, JobRequest order) {
+        Job job = new Job(id, who, order, unitOfWork.now());
+        if (order.total() <= jobHandlerRegistry.of(order.kind()).smallStepsMax()) {
+            job.markSmall();
+        }
         jobRepository.insert(job);
         runner.wakeAfterCommit(WorkKind.JOBS);
+        if (job.isSmall()) {
+            runner.wakeAfterCommit(WorkKind.SMALL_JOBS);
+        }
         return job;
     }
 
@@ -144,6 +172,7 @@ public class JobService {
             return new Stopping();
         }
         job.cancelled(unitOfWork.now());
+        folder.deleteInput(unitOfWork.user().organisation(), job);
         jobHandlerRegistry.of(job.kind()).givenUp(job.parameters());
         return new Cancelled();
     }

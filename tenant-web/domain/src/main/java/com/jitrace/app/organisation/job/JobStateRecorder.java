@@ -85,9 +85,18 @@ public class JobStateRecorder {
      * lock on all waiting jobs would block transactions that add new ones.
      */
     Optional<Job> take(OrganisationId organisation) {
+        return take(organisation, false);
+    }
+
+    /** The same among the small jobs. */
+    Optional<Job> takeSmall(OrganisationId organisation) {
+        return take(organisation, true);
+    }
+
+    private Optional<Job> take(OrganisationId organisation, boolean onlySmall) {
         return databases.inTransaction(
                 organisation,
-                () -> jobRepository.waitingIds().stream()
+                () -> jobRepository.waitingIds(onlySmall).stream()
                         .flatMap(id -> jobRepository.lock(id).stream())
                         .filter(job -> job.state() == Job.State.WAITING)
                         .map(job -> begun(organisation, job))
@@ -125,6 +134,7 @@ public class JobStateRecorder {
                 if (ending.file().isEmpty()) {
                     jobFinisher.dropFile(organisation, stored);
                 }
+                jobFinisher.dropInput(organisation, stored);
                 stored.finished(ending, now, until);
                 jobFinisher.publishEnd(stored);
             });

@@ -10,7 +10,9 @@ import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /** Runs one job in each turn. */
 @ApplicationScoped
@@ -42,7 +44,7 @@ class JobWorker implements BackgroundWork, ScheduledTask {
     public void run(OrganisationId organisation) {
         resumeOnce(organisation);
         if (jobStateRecorder.resume(organisation, false)) {
-            workRunner.wake(kind(), organisation);
+            wakeBothLanes(organisation);
         }
         jobStateRecorder.sweep(organisation);
     }
@@ -54,14 +56,22 @@ class JobWorker implements BackgroundWork, ScheduledTask {
 
     @Override
     public NextWorkTurn takeTurn(WorkTurn turn) {
-        OrganisationId organisation = turn.organisation();
+        return runNext(turn.organisation(), jobStateRecorder::take);
+    }
+
+    NextWorkTurn runNext(OrganisationId organisation, Function<OrganisationId, Optional<Job>> take) {
         resumeOnce(organisation);
-        jobStateRecorder.take(organisation).ifPresent(job -> {
+        take.apply(organisation).ifPresent(job -> {
             // the organisation may have more jobs, for which another thread may be free
-            workRunner.wake(kind(), organisation);
+            wakeBothLanes(organisation);
             runner.run(organisation, job, workRunner::isStopping);
         });
         return NextWorkTurn.WHEN_WOKEN;
+    }
+
+    private void wakeBothLanes(OrganisationId organisation) {
+        workRunner.wake(WorkKind.JOBS, organisation);
+        workRunner.wake(WorkKind.SMALL_JOBS, organisation);
     }
 
     /** It must come before the first job that this process takes, whose lease would otherwise count as left by the restart. */

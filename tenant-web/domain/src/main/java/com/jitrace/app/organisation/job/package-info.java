@@ -5,7 +5,8 @@
  *
  * <p><strong>Jobs</strong> do long work on behalf of the account that started them. A job is a row in the
  * organisation's database, written in the transaction that requests it. A web node runs three at a time, at most two
- * for one brand and its partners. A job that fails or is cancelled releases what it reserved, such as a quota. After a
+ * for one brand and its partners. Small jobs, by {@code JobHandler.smallStepsMax}, also have three threads of their own.
+ * A job that fails or is cancelled releases what it reserved, such as a quota. After a
  * restart a job runs again from the beginning, up to five starts in total. So a job computes first and then commits
  * its result in one transaction that begins with {@code JobRun.passPointOfNoReturn}. A cancellation cannot interrupt
  * that transaction.

@@ -35,6 +35,7 @@ final class DatabaseServerPool {
 
     private final int server;
     private final DataSource pool;
+    private final ConnectionShares shares;
     private final ReentrantLock retrying = new ReentrantLock();
     private final AtomicInteger waiting = new AtomicInteger();
     private final AtomicLong triedAt = new AtomicLong(System.nanoTime());
@@ -48,6 +49,7 @@ final class DatabaseServerPool {
     DatabaseServerPool(int server, DataSource pool) {
         this.server = server;
         this.pool = pool;
+        this.shares = new ConnectionShares(server);
     }
 
     @SuppressWarnings("BanJNDI") // a constant name and a number, in the server's own directory
@@ -61,15 +63,28 @@ final class DatabaseServerPool {
         }
     }
 
-    /** Only one thread at a time waits for a further server that has failed, so that the other servers' organisations still find threads. */
     Connection borrow() throws NoConnectionException {
+        return borrow(this::connect);
+    }
+
+    /** Within the share of the organisation for which this thread works. Call {@link #endShare} when the connection is closed. */
+    Connection borrowWithinShare() throws NoConnectionException {
+        return borrow(() -> shares.borrow(this::connect));
+    }
+
+    void endShare(Connection connection) {
+        shares.end(connection);
+    }
+
+    /** Only one thread at a time waits for a further server that has failed, so that the other servers' organisations still find threads. */
+    private Connection borrow(ConnectionShares.Lender lender) throws NoConnectionException {
         if (!failing || server == DatabaseServers.FIRST) {
-            return connect();
+            return waitFor(lender);
         } else if (!retrying.tryLock()) {
             throw noAnswer();
         }
         try {
-            Connection connection = connect();
+            Connection connection = waitFor(lender);
             failing = false;
             return connection;
         } finally {
@@ -163,12 +178,20 @@ final class DatabaseServerPool {
         return new NoConnectionException("database server " + server + " does not answer");
     }
 
-    /** The pool reports a database that is away, and its own exhaustion, without an SQL state. */
-    private Connection connect() throws NoConnectionException {
+    private Connection waitFor(ConnectionShares.Lender lender) throws NoConnectionException {
         if (silent && waiting.get() >= WAITING_MAX) {
             throw noAnswer();
         }
         waiting.incrementAndGet();
+        try {
+            return lender.lend();
+        } finally {
+            waiting.decrementAndGet();
+        }
+    }
+
+    /** The pool reports a database that is away, and its own exhaustion, without an SQL state. */
+    private Connection connect() throws NoConnectionException {
         try {
             Connection connection = pool.getConnection();
             if (!checked) {
@@ -181,8 +204,6 @@ final class DatabaseServerPool {
         } catch (SQLException e) {
             failing = true;
             throw new NoConnectionException("database server " + server + ": " + e.getMessage(), e);
-        } finally {
-            waiting.decrementAndGet();
         }
     }
 }

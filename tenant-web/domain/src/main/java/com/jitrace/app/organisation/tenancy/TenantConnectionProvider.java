@@ -50,7 +50,7 @@ public final class TenantConnectionProvider implements MultiTenantConnectionProv
     /** Hibernate reads product and version of the server from it when it starts. */
     @Override
     public Connection getAnyConnection() throws SQLException {
-        return MariaDbMetadataAdapter.of(borrow(DatabaseServers.FIRST));
+        return MariaDbMetadataAdapter.of(pool(DatabaseServers.FIRST).borrow());
     }
 
     @Override
@@ -83,6 +83,8 @@ public final class TenantConnectionProvider implements MultiTenantConnectionProv
                 }
             } catch (SQLException further) {
                 e.addSuppressed(further);
+            } finally {
+                endShare(connection);
             }
             throw e;
         }
@@ -108,8 +110,15 @@ public final class TenantConnectionProvider implements MultiTenantConnectionProv
     @Override
     public void releaseConnection(String tenant, Connection connection) throws SQLException {
         LENT.decrementAndGet();
-        endDeadline(connection);
-        connection.close();
+        try (connection) {
+            endDeadline(connection);
+        } finally {
+            endShare(connection);
+        }
+    }
+
+    private void endShare(Connection connection) {
+        pools.values().forEach(pool -> pool.endShare(connection));
     }
 
     private static void endDeadline(Connection connection) {
@@ -117,10 +126,13 @@ public final class TenantConnectionProvider implements MultiTenantConnectionProv
     }
 
     private Connection borrow(int server) throws SQLException {
-        DatabaseServerPool pool =
-                pools.computeIfAbsent(server, number -> new DatabaseServerPool(number, lookUp.apply(number)));
+        DatabaseServerPool pool = pool(server);
         Optional<DatabaseDeadline> deadline = DatabaseDeadline.current();
-        return deadline.isPresent() ? deadline.get().borrow(server, pool) : pool.borrow();
+        return deadline.isPresent() ? deadline.get().borrow(server, pool) : pool.borrowWithinShare();
+    }
+
+    private DatabaseServerPool pool(int server) {
+        return pools.computeIfAbsent(server, number -> new DatabaseServerPool(number, lookUp.apply(number)));
     }
 
     @Override

@@ -202,7 +202,7 @@ class ReencodedPictureTest {
             assertThat(FullSlots.holdUp(ReencodedPicture.SLOTS, () -> ReencodedPicture.of(upload)))
                     .isPresent();
         }
-        assertThat(ReencodedPicture.SLOTS.count()).isLessThanOrEqualTo(2);
+        assertThat(ReencodedPicture.SLOTS.share()).isLessThanOrEqualTo(2);
     }
 
     /** A decoder has all of a progressive picture in memory. */

@@ -55,7 +55,7 @@ class JobRunTest {
                 TestApplication.running().the(JobRepository.class),
                 job,
                 who,
-                Path.of("nowhere"),
+                new JobFolder(Path.of("nowhere")),
                 clock,
                 (done, total) -> {
                     written.add(done);

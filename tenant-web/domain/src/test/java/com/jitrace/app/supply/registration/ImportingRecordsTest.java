@@ -27,11 +27,11 @@ class ImportingRecordsTest {
         TestWorks works = new TestWorks(1, "DE");
         byte[] file = ("code\n" + works.code(0)).getBytes(StandardCharsets.UTF_8);
 
-        String id = FullSlots.holdUp(TableMemorySlots.SLOTS, () -> upload(works, file));
-        assertThat(FullSlots.holdUp(TableMemorySlots.SLOTS, () -> look(works, id))
+        String id = FullSlots.holdUp(TableMemorySlots.SMALL_SLOTS, () -> upload(works, file));
+        assertThat(FullSlots.holdUp(TableMemorySlots.SMALL_SLOTS, () -> look(works, id))
                         .rowCount())
                 .isOne();
-        assertThat(FullSlots.holdUp(TableMemorySlots.SLOTS, () -> commit(works, id, TestWorks.PLACE)))
+        assertThat(FullSlots.holdUp(TableMemorySlots.SMALL_SLOTS, () -> commit(works, id, TestWorks.PLACE)))
                 .isEqualTo(new ImportResult.Refused(FieldFault.of("", "movements.faults")));
     }
 

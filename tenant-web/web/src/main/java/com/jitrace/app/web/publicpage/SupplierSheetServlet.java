@@ -63,21 +63,41 @@ public class SupplierSheetServlet extends HttpServlet {
     @Override
     protected void doPost(HttpServletRequest request, HttpServletResponse response)
             throws IOException, ServletException {
-        Optional<SupplierUploadLinkService.OpenLink> link = isUpload(request) ? open(request) : Optional.empty();
+        String waitingSheet = isUpload(request) ? null : request.getParameter("waiting");
+        Optional<SupplierUploadLinkService.OpenLink> link =
+                isUpload(request) || waitingSheet != null ? open(request) : Optional.empty();
         if (link.isEmpty()) {
             doGet(request, response);
             return;
         }
         Texts texts = ItemServlet.consoleTexts(request);
-        SupplierSheetUploadService.Upload upload;
+        SupplierSheetUploadService.Answer answer;
         try {
-            upload = upload(request, link.get());
+            answer = waitingSheet == null
+                    ? upload(request, link.get())
+                    : supplierSheetUploadService.resume(link.get(), waitingSheet);
         } catch (NoFreeSlotException | ChainUnavailableException later) {
             response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
             response.setIntHeader("Retry-After", NoFreeSlotException.RETRY_AFTER_SECONDS);
             show(request, response, texts, link, List.of(), List.of(texts.say("server.busy")));
             return;
         }
+        switch (answer) {
+            case SupplierSheetUploadService.Waiting waiting -> {
+                response.setStatus(HttpServletResponse.SC_ACCEPTED);
+                show(request, response, texts, link, List.of(), List.of(), List.of(waiting));
+            }
+            case SupplierSheetUploadService.Upload upload -> showOutcome(request, response, link, upload);
+        }
+    }
+
+    private void showOutcome(
+            HttpServletRequest request,
+            HttpServletResponse response,
+            Optional<SupplierUploadLinkService.OpenLink> link,
+            SupplierSheetUploadService.Upload upload)
+            throws IOException {
+        Texts texts = ItemServlet.consoleTexts(request);
         switch (upload.outcome()) {
             case SaveResult.Stored stored ->
                 show(
@@ -90,7 +110,7 @@ public class SupplierSheetServlet extends HttpServlet {
                                                 "sheet.link-done",
                                                 stored.added(),
                                                 stored.changed(),
-                                                link.get().customer())),
+                                                link.orElseThrow().customer())),
                                         upload.notes().stream().map(note -> note.in(texts)))
                                 .toList(),
                         List.of());
@@ -110,7 +130,7 @@ public class SupplierSheetServlet extends HttpServlet {
         }
     }
 
-    private SupplierSheetUploadService.Upload upload(
+    private SupplierSheetUploadService.Answer upload(
             HttpServletRequest request, SupplierUploadLinkService.OpenLink link) throws IOException, ServletException {
         Optional<Part> sheet = part(request, "sheet");
         if (sheet.isEmpty()) {
@@ -145,6 +165,18 @@ public class SupplierSheetServlet extends HttpServlet {
             List<String> done,
             List<String> faults)
             throws IOException {
+        show(request, response, texts, link, done, faults, List.of());
+    }
+
+    private void show(
+            HttpServletRequest request,
+            HttpServletResponse response,
+            Texts texts,
+            Optional<SupplierUploadLinkService.OpenLink> link,
+            List<String> done,
+            List<String> faults,
+            List<SupplierSheetUploadService.Waiting> waiting)
+            throws IOException {
         if (link.isEmpty()) {
             response.setStatus(HttpServletResponse.SC_NOT_FOUND);
         }
@@ -162,7 +194,9 @@ public class SupplierSheetServlet extends HttpServlet {
                         "done",
                         done,
                         "faults",
-                        faults),
+                        faults,
+                        "waiting",
+                        waiting),
                 request,
                 response);
     }

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.security;
 
 import com.jitrace.app.limit.MemoryWorkSlots;
+import com.jitrace.app.limit.SlotOwner;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -159,7 +160,8 @@ public class SecurityFilter implements Filter {
         }
         long bodyBytesMax = bodies.limit(asked);
         HttpServletRequest limited = new BodyLimitRequestWrapper(request, bodyBytesMax);
-        try (MemoryWorkSlots.Slot slot = largeBodies.admit(asked, bodyBytesMax, request.getUserPrincipal() != null);
+        try (SlotOwner.Scope owner = SlotOwner.enter(slotOwner(request));
+                MemoryWorkSlots.Slot slot = largeBodies.admit(asked, bodyBytesMax, request.getUserPrincipal() != null);
                 MemoryWorkSlots.Slot ofSignIn = signIns.admit(asked, limited);
                 RequestOrigin.Visit visit = SessionTrust.of(request)
                         .caller(ClientAddress.of(request), Objects.toString(request.getAttribute(KEY_LINE), ""))
@@ -171,6 +173,12 @@ public class SecurityFilter implements Filter {
                     response,
                     ExceptionResponses.explain(broken, currentUser.who().isPresent()));
         }
+    }
+
+    private String slotOwner(HttpServletRequest request) {
+        return request.getUserPrincipal() == null
+                ? SlotOwner.NOBODY
+                : currentUser.who().map(SignedInUser::organisationId).orElse(SlotOwner.NOBODY);
     }
 
     /** One nonce for each answer, also when the container dispatches the request through this filter again. */

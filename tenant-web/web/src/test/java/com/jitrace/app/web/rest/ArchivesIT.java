@@ -6,22 +6,31 @@ import com.jitrace.app.goods.media.UploadedZip;
 import com.jitrace.app.goods.media.UploadedZipRepository;
 import com.jitrace.app.goods.media.UploadedZipService;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.job.JobFolder;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.web.testing.Batch;
+import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.Reply;
 import com.jitrace.app.web.testing.SampleFiles;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestPartner;
 import com.jitrace.chain.merkle.Hash;
+import jakarta.json.JsonObject;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -118,6 +127,70 @@ class ArchivesIT {
 
         assertThat(first).isInstanceOf(UploadedZipService.Stored.class);
         upload(zip).expect(201);
+    }
+
+    @Test
+    void aLargeZipFileIsStoredByTheRequestAndUnpackedByAJob() {
+        Batch pumps = BRAND.issued(BRAND.product("Pump"), 1);
+        JsonObject accepted = upload(zipOf(101, PDF)).expect(202).object();
+        String job = "jobs/" + accepted.getString("job");
+        String dryRun = "dry-runs/attachments?archive=" + accepted.getString("id");
+        String sheet = "file,kind,code\n100.pdf,report," + pumps.code(0);
+
+        assertThat(BRAND.user.read(job).getInt("total")).isEqualTo(101);
+        assertThat(BRAND.user.csv(dryRun, sheet).expect(503).header("Retry-After"))
+                .isNotEmpty();
+        assertThat(inputOf(accepted)).exists();
+        TestApplication.running().settle();
+
+        assertThat(BRAND.user.csv(dryRun, sheet).expect(200).text()).doesNotContain("archive.");
+        assertThat(BRAND.user.get(job + "/result").expect(200).text().lines())
+                .hasSize(102)
+                .contains("100.pdf," + Hash.over(PDF).hex() + ",\"\"");
+        assertThat(inputOf(accepted)).doesNotExist();
+    }
+
+    @Test
+    void aSheetSaysThatItsZipFileWasNotUnpacked() throws IOException {
+        Batch pumps = BRAND.issued(BRAND.product("Pump"), 1);
+        JsonObject cancelled = upload(zipOf(101, PDF)).expect(202).object();
+        JsonObject restored = upload(zipOf(101, PDF)).expect(202).object();
+        BRAND.user
+                .post("jobs/" + cancelled.getString("job") + "/cancellations", Body.EMPTY)
+                .expect(202);
+        Files.delete(inputOf(restored));
+        TestApplication.running().settle();
+
+        assertThat(inputOf(cancelled)).doesNotExist();
+        assertThat(BRAND.user.read("jobs/" + restored.getString("job")).getString("reason"))
+                .isEqualTo("archive.gone");
+        assertThat(BRAND.user
+                        .csv(
+                                "attachments/imports?archive=" + cancelled.getString("id"),
+                                "file,kind,code\n1.pdf,report," + pumps.code(0))
+                        .faults())
+                .containsExactly("archive.not-unpacked");
+    }
+
+    @Test
+    void anOrganisationHasOnlyTenZipFilesWaiting() {
+        byte[] zip = zipOf(101, new byte[1]);
+        List<String> jobs = Stream.generate(
+                        () -> upload(zip).expect(202).object().getString("job"))
+                .limit(10)
+                .toList();
+
+        upload(zip).expect(503);
+        jobs.forEach(job ->
+                BRAND.user.post("jobs/" + job + "/cancellations", Body.EMPTY).expect(202));
+    }
+
+    private static Path inputOf(JsonObject accepted) {
+        return TestApplication.running()
+                .the(JobFolder.class)
+                .root()
+                .resolve(BRAND.organisation.id().value())
+                .resolve(accepted.getString("job"));
     }
 
     @Test

@@ -16,6 +16,8 @@ import jakarta.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A foundry without an account sends its sheet with the link of an order. */
@@ -63,6 +65,30 @@ class OrderLinksIT {
                 .contains(foundry.name(), "LINK", "Certificate of conformity");
         assertThat(BRAND.user.get("notices").text()).contains("part.sheet-received");
         send(link, "L-2,H1,12,").expect(404);
+    }
+
+    @Test
+    void aSheetWaitsForItsLargeZipFileAndIsThenRecordedOnce() {
+        String link = link(BRAND.user);
+        Map<String, byte[]> files = IntStream.rangeClosed(1, 101)
+                .boxed()
+                .collect(
+                        Collectors.toMap(number -> "H" + number + ".pdf", number -> TestFoundry.certificate("H1.pdf")));
+        String waiting = "&waiting="
+                + send(link, files, "Z-1,H1,12,H1.pdf")
+                        .expect(202)
+                        .text()
+                        .replaceFirst("(?s).*name=\"waiting\" value=\"(\\w+)\".*", "$1");
+
+        assertThat(ApiClient.VISITOR.open(link, waiting).expect(202).text()).contains("0 of 101 files");
+        APPLICATION.settle();
+        ApiClient.VISITOR.open(new OrderLinksIT().link(BRAND.user), waiting).expect(422);
+        assertThat(ApiClient.VISITOR.open(link, waiting).expect(200).text()).contains("New rows: 1.");
+        ApiClient.VISITOR.open(link, waiting).expect(200);
+        APPLICATION.settleAndPublish();
+
+        JsonObject scan = TestGate.open(BRAND, foundry.part()).scan("Z-1");
+        assertThat(scan.getJsonObject("onRecord").toString()).contains("LINK", "Certificate of conformity");
     }
 
     @Test
@@ -123,7 +149,10 @@ class OrderLinksIT {
     }
 
     private static Reply send(String link, String... rows) {
-        Map<String, byte[]> files = TestFoundry.certificates(rows);
+        return send(link, TestFoundry.certificates(rows), rows);
+    }
+
+    private static Reply send(String link, Map<String, byte[]> files, String... rows) {
         String archive = files.isEmpty()
                 ? ""
                 : new String(SampleFiles.zip(StandardCharsets.UTF_8, files), StandardCharsets.ISO_8859_1);

@@ -4,6 +4,8 @@ import com.jitrace.app.consumer.campaign.VoucherImporter;
 import com.jitrace.app.goods.catalogue.CatalogueImporter;
 import com.jitrace.app.goods.catalogue.TranslationImporter;
 import com.jitrace.app.goods.fileimport.MovementImporter;
+import com.jitrace.app.goods.media.UploadedZip;
+import com.jitrace.app.goods.media.UploadedZipService;
 import com.jitrace.app.goods.packing.PackingLineImporter;
 import com.jitrace.app.goods.printing.WastedLabelImporter;
 import com.jitrace.app.goods.recording.ImportPlaceOption;
@@ -46,6 +48,7 @@ public class FileImportPage {
     private @Nullable List<ImportPreviewForm.FaultLine> faults;
     private @Nullable List<Job> job;
     private @Nullable PlaceForm place;
+    private Optional<Job> archiveJob = Optional.empty();
     private boolean leaveOut;
     private boolean withDeviations;
 
@@ -54,6 +57,7 @@ public class FileImportPage {
     private final PlaceField placeField;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
+    private final UploadedZipService uploadedZipService;
 
     @Inject
     FileImportPage(
@@ -61,7 +65,9 @@ public class FileImportPage {
             JobService jobService,
             PlaceField placeField,
             PageAddress pageAddress,
-            ConsolePageContext consolePageContext) {
+            ConsolePageContext consolePageContext,
+            UploadedZipService uploadedZipService) {
+        this.uploadedZipService = uploadedZipService;
         this.fileImportService = fileImportService;
         this.jobService = jobService;
         this.placeField = placeField;
@@ -79,11 +85,25 @@ public class FileImportPage {
 
     private ImportResult outcome() {
         if (outcome == null) {
-            outcome = fileImportService.look(
-                    pageAddress.text("id"),
-                    new ImportFileCheck.Window((pageNumber() - 1) * ListQuery.PAGE_ROWS_MAX, ListQuery.PAGE_ROWS_MAX));
+            outcome = waitingForArchive().orElseGet(this::look);
         }
         return outcome;
+    }
+
+    /** Like a file whose job runs, because its rows cannot be checked before its ZIP file is unpacked. */
+    private Optional<ImportResult> waitingForArchive() {
+        Optional<StagedFile> staged = fileImportService.find(pageAddress.text("id"));
+        archiveJob = staged.flatMap(
+                file -> uploadedZipService.unpacking(file.options().text(UploadedZip.OPTION)));
+        return archiveJob
+                .flatMap(any -> staged)
+                .map(file -> new ImportResult.Receipt(file, true, List.of(), List.of()));
+    }
+
+    private ImportResult look() {
+        return fileImportService.look(
+                pageAddress.text("id"),
+                new ImportFileCheck.Window((pageNumber() - 1) * ListQuery.PAGE_ROWS_MAX, ListQuery.PAGE_ROWS_MAX));
     }
 
     private int pageNumber() {
@@ -156,6 +176,10 @@ public class FileImportPage {
         return outcome() instanceof ImportResult.Receipt receipt && !receipt.isRecorded();
     }
 
+    public boolean isUnpacking() {
+        return isRunning() && archiveJob.isPresent();
+    }
+
     /** Reads a running job again after the page has taken its stamp, so that an end in between is not missed. Returns "". */
     public String follow() {
         if (isRunning()) {
@@ -198,7 +222,8 @@ public class FileImportPage {
     /** The last one that was started for the file, if any. */
     public List<Job> job() {
         if (job == null) {
-            job = file().flatMap(file -> jobService.find(file.job())).stream().toList();
+            job = (isUnpacking() ? archiveJob : file().flatMap(file -> jobService.find(file.job())))
+                    .stream().toList();
         }
         return job;
     }

@@ -174,6 +174,8 @@ public class ImportUploadBean {
             return switch (uploadedZipService.upload(in)) {
                 case UploadedZipService.Stored stored ->
                     stage(kind, sheet, options.with(UploadedZip.OPTION, stored.id()));
+                case UploadedZipService.Unpacking unpacking ->
+                    stage(kind, sheet, options.with(UploadedZip.OPTION, unpacking.id()));
                 case UploadedZipService.Refused refused ->
                     consolePageContext.refuseAt("archive", refused.why().in(consolePageContext.text()));
             };

@@ -42,6 +42,11 @@ class ListExportJob implements JobHandler {
     }
 
     @Override
+    public long smallStepsMax() {
+        return 10_000;
+    }
+
+    @Override
     public JobResult run(JobRun run) throws IOException {
         ListExportOrder order = ListExportOrder.of(run.parameters());
         Optional<Element> list = PageAccess.allows(order.path(), run.who())

@@ -18,10 +18,13 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** ZIP files whose documents and pictures the cells of a sheet name. */
@@ -35,6 +38,13 @@ public class ZipUploadsResource {
             String id,
 
             List<ArchivedFile> files) {}
+
+    public record ArchiveJobAnswer(
+            @Schema(description = "For the parameter archive of an import, when the job is done")
+            String id,
+
+            @Schema(description = "Its result lists the files, with their SHA-256 or why they were not stored")
+            String job) {}
 
     public record ArchivedFile(
             String name,
@@ -65,9 +75,15 @@ public class ZipUploadsResource {
             name must agree: `H3/cert.pdf` does not find `H1/cert.pdf`.
             - Names may be in UTF-8, or as Windows writes them in western Europe (code page 850), China (GBK) and \
             Taiwan (Big5). The files that macOS and Windows add are ignored.
+            - More than 100 files, or pictures of more than 50 megapixels together, are unpacked by a job, and the \
+            answer is 202. Until that job is done, an import that names the archive answers 503 with `Retry-After`.
             - A ZIP file with a password is refused.\
             """)
     @APIResponseSchema(value = ArchiveAnswer.class, responseCode = "201")
+    @APIResponse(
+            responseCode = "202",
+            description = "A job unpacks the file",
+            content = @Content(schema = @Schema(implementation = ArchiveJobAnswer.class)))
     public Response upload(InputStream upload) {
         return switch (uploadedZipService.upload(upload)) {
             case UploadedZipService.Stored stored ->
@@ -75,6 +91,10 @@ public class ZipUploadsResource {
                         .entity(new ArchiveAnswer(
                                 stored.id(),
                                 stored.entries().stream().map(ArchivedFile::of).toList()))
+                        .build();
+            case UploadedZipService.Unpacking(String id) ->
+                Response.accepted(new ArchiveJobAnswer(id, id))
+                        .location(URI.create("/api/v1/jobs/" + id))
                         .build();
             case UploadedZipService.Refused refused ->
                 RestResponses.notImported(refused.why().key(), refused.why());

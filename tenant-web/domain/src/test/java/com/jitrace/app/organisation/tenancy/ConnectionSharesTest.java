@@ -1,0 +1,73 @@
+package com.jitrace.app.organisation.tenancy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.limit.MemoryWorkSlots;
+import com.jitrace.app.limit.SlotOwner;
+import com.jitrace.app.testing.TestApplication;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+
+class ConnectionSharesTest {
+    private static final String CONTROL = DatabasePlacement.CONTROL.tenant();
+
+    private final TestApplication application = TestApplication.running();
+    private final DataSource pool = (DataSource) Proxy.newProxyInstance(
+            getClass().getClassLoader(), new Class<?>[] {DataSource.class}, (proxy, method, arguments) -> connection());
+    private final TenantConnectionProvider provider = new TenantConnectionProvider(server -> pool);
+
+    @Test
+    void anOrganisationWaitsAtItsShareWhileOthersAndItsOwnSecondConnectionsDoNot() throws Exception {
+        List<Connection> open = new ArrayList<>(List.of(borrow("busy")));
+        while (open.size() < ConnectionShares.SHARE) {
+            open.add(onAnotherThread("busy").get());
+        }
+        FutureTask<Connection> further = onAnotherThread("busy");
+        while (slots().waiting() == 0 && !further.isDone()) {
+            Thread.onSpinWait();
+        }
+
+        open.add(onAnotherThread("other").get());
+        open.add(onAnotherThread(SlotOwner.NOBODY).get());
+        open.add(borrow("busy"));
+        boolean waited = !further.isDone();
+        for (Connection connection : open) {
+            provider.releaseConnection(CONTROL, connection);
+        }
+        provider.releaseConnection(CONTROL, further.get());
+
+        assertThat(waited).isTrue();
+        assertThat(slots().taken()).isZero();
+    }
+
+    private static MemoryWorkSlots slots() {
+        return MemoryWorkSlots.known().stream()
+                .filter(slots -> slots.kind().equals("connections to database server 1"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private FutureTask<Connection> onAnotherThread(String owner) {
+        FutureTask<Connection> task = new FutureTask<>(() -> borrow(owner));
+        Thread.ofPlatform().daemon().start(task);
+        return task;
+    }
+
+    private Connection borrow(String owner) throws SQLException {
+        try (SlotOwner.Scope scope = SlotOwner.enter(owner)) {
+            return provider.getConnection(CONTROL);
+        }
+    }
+
+    private Connection connection() throws SQLException {
+        Connection connection = application.connectAsAdministrator();
+        connection.setCatalog(CONTROL);
+        return connection;
+    }
+}
