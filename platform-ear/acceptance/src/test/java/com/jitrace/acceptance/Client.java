@@ -29,8 +29,10 @@ final class Client {
     private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(120);
     private static final Duration JOB_WITHIN = Duration.ofSeconds(300);
     private static final Set<String> OPEN = Set.of("WAITING", "RUNNING");
+
+    /** HTTP/1.1, because a connection that has switched to HTTP/2 can end during the upload of a large file. */
     private static final HttpClient HTTP =
-            HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(5)).build();
 
     private final Site site;
     private final String key;
