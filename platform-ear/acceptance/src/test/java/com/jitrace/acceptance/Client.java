@@ -31,8 +31,10 @@ final class Client {
     private static final Set<String> OPEN = Set.of("WAITING", "RUNNING");
 
     /** HTTP/1.1, because a connection that has switched to HTTP/2 can end during the upload of a large file. */
-    private static final HttpClient HTTP =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(5)).build();
+    private static final HttpClient HTTP = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(Duration.ofSeconds(5))
+            .build();
 
     private final Site site;
     private final String key;

@@ -99,6 +99,11 @@ public final class MemoryWorkSlots {
         return tryTake(slots, waitMillisMax, waitingMax).orElseThrow(this::noFreeSlot);
     }
 
+    /** Empty when no slot becomes free in time. */
+    Optional<Taken> tryTake() {
+        return tryTake(1, waitMillisMax, waitingMax);
+    }
+
     /** The same without a limit for the wait; throws {@link NoFreeSlotException} only when the thread is interrupted. */
     Taken await(int slots) {
         return tryTake(slots, Long.MAX_VALUE, Integer.MAX_VALUE).orElseThrow(this::noFreeSlot);
@@ -106,7 +111,7 @@ public final class MemoryWorkSlots {
 
     /** The same for callers that have an answer of their own for a busy server: empty when no slot becomes free in time. */
     public <T> Optional<T> tryWork(Supplier<T> work) {
-        return tryTake(1, waitMillisMax, waitingMax).map(slot -> {
+        return tryTake().map(slot -> {
             try (slot) {
                 return work.get();
             }

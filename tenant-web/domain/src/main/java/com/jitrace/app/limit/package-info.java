@@ -30,7 +30,8 @@
  * <p><strong>Shares.</strong> A thread works for a {@code SlotOwner}: the organisation of its request or background
  * turn, or all visitors together. Each pool has a spare slot beyond the share, for an owner that holds none, so one
  * owner cannot fill it. The owner that holds least is served first, and equal ones take turns. Up to 64 callers wait,
- * and beyond that four of each owner. Database connections are shared in the same way.
+ * and beyond that four of each owner. Database connections are shared in the same way, and so are the
+ * processors, through {@code ProcessorTurns}.
  *
  * <p><strong>Reading memory</strong> is the heap beyond the first 200 MiB. Tables, pictures, JSON, EPCIS documents and
  * connectors share it. Before one of them reads, it reserves what its input can take, such as 128 MiB for a large table,

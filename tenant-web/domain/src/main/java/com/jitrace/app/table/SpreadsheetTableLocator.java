@@ -1,5 +1,6 @@
 package com.jitrace.app.table;
 
+import com.jitrace.app.limit.ProcessorTurns;
 import com.jitrace.app.text.LocalisableMessage;
 import java.text.Normalizer;
 import java.util.AbstractList;
@@ -50,6 +51,7 @@ final class SpreadsheetTableLocator {
     }
 
     void add(int line, List<String> cells) throws UnreadableTableException {
+        ProcessorTurns.OF_NODE.pause();
         if (cells.stream().allMatch(cell -> tidy(cell).isEmpty())) {
             return;
         }

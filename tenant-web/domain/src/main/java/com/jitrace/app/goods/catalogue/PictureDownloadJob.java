@@ -75,6 +75,11 @@ class PictureDownloadJob implements JobHandler {
     }
 
     @Override
+    public boolean computes() {
+        return false;
+    }
+
+    @Override
     public JobResult run(JobRun run) {
         List<ProductRepository.Wanted> all = unitOfWork.inTransaction(
                 () -> productRepository.wantingPictures(run.parameters().texts("gtins")));

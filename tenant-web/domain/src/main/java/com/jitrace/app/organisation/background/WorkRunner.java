@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.background;
 
+import com.jitrace.app.limit.ProcessorTurns;
 import com.jitrace.app.limit.SlotOwner;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -129,7 +130,10 @@ public class WorkRunner implements BackgroundWorker {
             return false;
         }
         Optional<OrganisationId> brand = organisationDirectory.payingBrand(organisation);
-        brand.ifPresent(found -> payingBrands.put(organisation, found));
+        brand.ifPresent(found -> {
+            payingBrands.put(organisation, found);
+            ProcessorTurns.OF_NODE.noteTenant(organisation.value(), found.value());
+        });
         return brand.isPresent() && !brand.get().equals(organisation);
     }
 

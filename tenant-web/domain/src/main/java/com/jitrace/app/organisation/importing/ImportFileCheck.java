@@ -1,6 +1,7 @@
 package com.jitrace.app.organisation.importing;
 
 import com.jitrace.app.extension.PackFinding;
+import com.jitrace.app.limit.ProcessorTurns;
 import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
 import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.table.ColumnChoices;
@@ -88,6 +89,7 @@ public final class ImportFileCheck {
 
     /** The check is the first half of a job. */
     public void progress(int rowsChecked) {
+        ProcessorTurns.OF_NODE.pause();
         job.ifPresent(run -> run.progress(rowsChecked / 2, rowCount()));
     }
 

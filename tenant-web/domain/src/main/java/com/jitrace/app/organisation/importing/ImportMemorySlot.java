@@ -1,6 +1,7 @@
 package com.jitrace.app.organisation.importing;
 
 import com.jitrace.app.limit.MemoryWorkSlots;
+import com.jitrace.app.limit.ProcessorTurns;
 import com.jitrace.app.limit.ReadMemoryBudget;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.SmallTableReading;
@@ -28,6 +29,7 @@ final class ImportMemorySlot implements AutoCloseable {
     private final boolean isForJob;
     private MemoryWorkSlots.Slot slot = NONE;
     private MemoryWorkSlots.Slot memory = NONE;
+    private Optional<ProcessorTurns.Computation> computation = Optional.empty();
 
     private ImportMemorySlot(boolean isForJob) {
         this.isForJob = isForJob;
@@ -91,6 +93,7 @@ final class ImportMemorySlot implements AutoCloseable {
         } else {
             slot = TableMemorySlots.SLOTS.take();
             memory = ReadMemoryBudget.reserve(bytes);
+            computation = Optional.of(ProcessorTurns.OF_NODE.begin());
         }
     }
 
@@ -121,6 +124,8 @@ final class ImportMemorySlot implements AutoCloseable {
 
     @Override
     public void close() {
+        computation.ifPresent(ProcessorTurns.Computation::close);
+        computation = Optional.empty();
         memory.close();
         slot.close();
     }

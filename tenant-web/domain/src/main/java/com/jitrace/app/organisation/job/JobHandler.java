@@ -16,6 +16,11 @@ public interface JobHandler {
         return kind().equals(kind);
     }
 
+    /** False for a job that mostly waits for other servers, and so takes no turns on the processors. */
+    default boolean computes() {
+        return true;
+    }
+
     /** A job of up to so many steps ends within seconds, and need not wait for long ones. It is 0 where the steps do not tell the time. */
     default long smallStepsMax() {
         return 0;

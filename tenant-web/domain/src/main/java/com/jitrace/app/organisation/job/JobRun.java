@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.job;
 
+import com.jitrace.app.limit.ProcessorTurns;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -72,6 +73,7 @@ public final class JobRun {
         if (Thread.currentThread().isInterrupted()) {
             throw new JobStoppedException("the system stops");
         }
+        ProcessorTurns.OF_NODE.pause();
         long now = clock.millis();
         if (now - writtenAt < PROGRESS_MILLIS_MIN) {
             return;

@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.job;
 
+import com.jitrace.app.limit.ProcessorTurns;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -56,7 +57,7 @@ class JobRunner {
                 clock,
                 (done, total) -> jobStateRecorder.progress(organisation, job, done, total));
         try {
-            JobResult ending = jobHandlerRegistry.of(job.kind()).run(run);
+            JobResult ending = runHandler(jobHandlerRegistry.of(job.kind()), run);
             if (ending instanceof JobResult.Finished finished) {
                 warnUnless(jobStateRecorder.finish(organisation, job, finished), job);
             } else {
@@ -73,6 +74,15 @@ class JobRunner {
             if (!stopping.getAsBoolean()) {
                 broken(organisation, job, e);
             }
+        }
+    }
+
+    private static JobResult runHandler(JobHandler handler, JobRun run) throws IOException, InterruptedException {
+        if (!handler.computes()) {
+            return handler.run(run);
+        }
+        try (ProcessorTurns.Computation computation = ProcessorTurns.OF_NODE.begin()) {
+            return handler.run(run);
         }
     }
 

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.security;
 
 import com.jitrace.app.limit.MemoryWorkSlots;
+import com.jitrace.app.limit.ProcessorTurns;
 import com.jitrace.app.limit.SlotOwner;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -160,7 +161,7 @@ public class SecurityFilter implements Filter {
         }
         long bodyBytesMax = bodies.limit(asked);
         HttpServletRequest limited = new BodyLimitRequestWrapper(request, bodyBytesMax);
-        try (SlotOwner.Scope owner = SlotOwner.enter(slotOwner(request));
+        try (SlotOwner.Scope owner = enterAsOwner(request);
                 MemoryWorkSlots.Slot slot = largeBodies.admit(asked, bodyBytesMax, request.getUserPrincipal() != null);
                 MemoryWorkSlots.Slot ofSignIn = signIns.admit(asked, limited);
                 RequestOrigin.Visit visit = SessionTrust.of(request)
@@ -175,10 +176,12 @@ public class SecurityFilter implements Filter {
         }
     }
 
-    private String slotOwner(HttpServletRequest request) {
-        return request.getUserPrincipal() == null
-                ? SlotOwner.NOBODY
-                : currentUser.who().map(SignedInUser::organisationId).orElse(SlotOwner.NOBODY);
+    /** From here on the request works for its caller's organisation. Operators are no tenant for whom long work would slow down. */
+    private SlotOwner.Scope enterAsOwner(HttpServletRequest request) {
+        Optional<SignedInUser> who = request.getUserPrincipal() == null ? Optional.empty() : currentUser.who();
+        who.filter(user -> !user.has(Role.OPERATOR))
+                .ifPresent(user -> ProcessorTurns.OF_NODE.noteRequest(user.organisationId()));
+        return SlotOwner.enter(who.map(SignedInUser::organisationId).orElse(SlotOwner.NOBODY));
     }
 
     /** One nonce for each answer, also when the container dispatches the request through this filter again. */
