@@ -21,6 +21,18 @@ public sealed interface ChainStandstill {
     }
 
     /**
+     * Enough validators answer, but a block is overdue, and too few of them have signed a recent one.
+     *
+     * @param signing number of validators that this node hears, without those that have stopped signing
+     */
+    record TooFewSign(int signing, int validators, int quorum) implements ChainStandstill {
+        @Override
+        public String sentence() {
+            return signing + " of " + validators + " validators sign, and a block needs " + quorum;
+        }
+    }
+
+    /**
      * This node has halted: it votes no more and accepts no batches.
      *
      * @param alone whether it is the only validator

@@ -3,6 +3,7 @@ package com.jitrace.chain.node;
 import com.jitrace.chain.block.ChainTip;
 import com.jitrace.chain.entry.BatchRefusal;
 import com.jitrace.chain.node.peer.PeerMessage;
+import com.jitrace.chain.node.peer.PeerStates;
 import com.jitrace.chain.node.peer.Peers;
 import com.jitrace.chain.node.propose.BatchOutcomeCache;
 import com.jitrace.chain.node.propose.PendingBatchPool;
@@ -32,6 +33,7 @@ final class BatchForwarder {
     private final BatchIntake intake;
     private final PeerQueryScheduler questions;
     private final Peers peers;
+    private final PeerStates states;
     private final InstantSource clock;
     private final String self;
     private final Map<String, Long> offered = new HashMap<>();
@@ -43,6 +45,7 @@ final class BatchForwarder {
 
     private String oldest = "";
     private long oldestSince;
+    private boolean stuck;
 
     BatchForwarder(
             Node.Parts parts,
@@ -50,7 +53,9 @@ final class BatchForwarder {
             PendingBatchPool pool,
             BatchOutcomeCache outcomes,
             BatchIntake intake,
-            PeerQueryScheduler questions) {
+            PeerQueryScheduler questions,
+            PeerStates states) {
+        this.states = states;
         this.parts = parts;
         this.chain = chain;
         this.pool = pool;
@@ -82,6 +87,8 @@ final class BatchForwarder {
     synchronized void offerWaiting() {
         List<ParsedBatch> waiting = pool.waiting();
         expire(waiting);
+        long now = clock.millis();
+        stuck = isStuck(waiting, now);
         Optional<String> leader = leader().filter(l -> !l.equals(self));
         if (!leader.equals(offeredTo)) {
             offered.clear();
@@ -90,8 +97,6 @@ final class BatchForwarder {
         offered.keySet().removeIf(id -> pool.get(id).isEmpty());
         underWay = 0;
         behind = leader.isEmpty();
-        long now = clock.millis();
-        boolean stuck = isStuck(waiting, now);
         List<SignedBatch> due = new ArrayList<>();
         for (ParsedBatch batch : waiting) {
             if (behind) {
@@ -100,7 +105,7 @@ final class BatchForwarder {
                 behind = true;
             } else {
                 underWay += batch.bytes();
-                if (isDue(batch.batchId(), now, stuck)) {
+                if (isDue(batch.batchId(), now)) {
                     due.add(batch.source());
                 }
             }
@@ -115,10 +120,10 @@ final class BatchForwarder {
             oldest = first;
             oldestSince = now;
         }
-        return PeerQueryScheduler.isPast(now, oldestSince, OFFER_MILLIS);
+        return !waiting.isEmpty() && PeerQueryScheduler.isPast(now, oldestSince, OFFER_MILLIS);
     }
 
-    private boolean isDue(String batchId, long now, boolean stuck) {
+    private boolean isDue(String batchId, long now) {
         Long sent = offered.get(batchId);
         if (sent != null && !(stuck && PeerQueryScheduler.isPast(now, sent, OFFER_MILLIS))) {
             return false;
@@ -141,13 +146,17 @@ final class BatchForwarder {
     }
 
     /**
-     * The leader, or another validator if this node does not know the leader because it takes no part in the ordering. Validators forward batches,
-     * too.
+     * The leader, or another validator if this node is none and the leader that it knows does not answer: a listener may have missed an election.
+     * Validators forward batches, too.
      */
     private Optional<String> leader() {
         List<String> reached = peers.names();
         Optional<String> known = parts.ordering().leader().filter(l -> l.equals(self) || reached.contains(l));
-        if (known.isPresent() || chain.member()) {
+        if (chain.member()) {
+            return known;
+        }
+        List<String> heard = states.heardSince(clock.millis() - PeerStates.SILENCE_MILLIS_MAX);
+        if (known.filter(l -> l.equals(self) || (!stuck && heard.contains(l))).isPresent()) {
             return known;
         }
         List<String> validators =

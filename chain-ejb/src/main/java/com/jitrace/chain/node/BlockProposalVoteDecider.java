@@ -83,6 +83,8 @@ final class BlockProposalVoteDecider {
             return chain.alone() || isOfFormerLeader(proposal)
                     ? BlockOrdering.Taking.DONE
                     : holding.hold(height, parts.clock().millis());
+        } else if (onlyListens()) {
+            return BlockOrdering.Taking.DONE;
         } else if (!chain.isFree()) {
             return BlockOrdering.Taking.DONE;
         } else if (!chain.isCaughtUp() && !chain.alone() && chain.votes()) {
@@ -121,6 +123,11 @@ final class BlockProposalVoteDecider {
             chain.voteIfConfirmed(parts.ordering().term());
         }
         return BlockOrdering.Taking.DONE;
+    }
+
+    /** Such a node executes a block only once, when it has the certificate. */
+    private boolean onlyListens() {
+        return !chain.alone() && !chain.member();
     }
 
     /** Such a proposal is never waited for: the present leader's proposals are behind it. */
@@ -182,7 +189,7 @@ final class BlockProposalVoteDecider {
             if (chain.isFree()) {
                 chain.voteIfConfirmed(parts.ordering().term());
             }
-            if (chain.isFree()) {
+            if (chain.isFree() && !onlyListens()) {
                 announcements.above(chain.tip()).ifPresent(this::receive);
                 announcements.ordered(certified).ifPresent(this::ordered);
             }

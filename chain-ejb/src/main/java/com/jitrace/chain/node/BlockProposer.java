@@ -126,6 +126,8 @@ final class BlockProposer implements Runnable {
         }
         if (chain.member()) {
             ordering.takePart();
+        } else {
+            ordering.listen(chain.tip().height());
         }
         if (!ordering.leads()) {
             ledTerm = Optional.empty();

@@ -9,6 +9,7 @@ import com.jitrace.chain.validator.VoteTracker;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -109,6 +110,15 @@ final class LeaderBlockCrossCheck {
                 .count();
         boolean present = mine.proposal().term() == term && mine.proposal().hasBodyOf(block.proposal());
         return present && same >= set.quorum() ? held : Optional.empty();
+    }
+
+    /** The other validators that have not said that they got the same block as this node. */
+    synchronized List<String> unconfirmed(ValidatorSet set) {
+        return set.names().stream()
+                .filter(name -> !name.equals(self)
+                        && own.filter(mine -> of(name).contains(mine.message())).isEmpty())
+                .sorted()
+                .toList();
     }
 
     /** How many validators say that they got another block than this node from the leader of this term. */

@@ -174,6 +174,9 @@ public final class Node implements ChainGateway, AutoCloseable {
     private void begin(BlockOrdering.Consumer taking) {
         chain.recover();
         validating.set(parts.state().tip().isPresent() && chain.member());
+        if (validating.get() && chain.haltReason().isEmpty() && chain.votes()) {
+            parts.ordering().beginWith(chain.setInForce().names());
+        }
         parts.peers().start(peers);
         if (!chain.alone()) {
             peers.votes().beginRound();
@@ -257,10 +260,16 @@ public final class Node implements ChainGateway, AutoCloseable {
         }
         ValidatorSet set = chain.setInForce();
         int present = peers.present();
-        return present >= set.quorum()
+        if (present < set.quorum()) {
+            return Optional.of(
+                    new ChainStandstill.TooFewHeard(present, set.validators().size(), set.quorum()));
+        }
+        // A validator that has come back has no recent signature until the next block, so that must get its chance.
+        int signing = peers.isBlockOverdue() ? peers.presentAndSigning() : present;
+        return signing >= set.quorum()
                 ? Optional.empty()
-                : Optional.of(new ChainStandstill.TooFewHeard(
-                        present, set.validators().size(), set.quorum()));
+                : Optional.of(
+                        new ChainStandstill.TooFewSign(signing, set.validators().size(), set.quorum()));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package com.jitrace.chain.node;
 
 import com.jitrace.chain.checkpoint.ValidatorSet;
+import com.jitrace.chain.gateway.SigningState;
 import com.jitrace.chain.node.peer.PeerMessage;
 import com.jitrace.chain.node.peer.PeerStates;
 import com.jitrace.chain.node.peer.Peers;
@@ -39,6 +40,7 @@ final class PeerSync implements Runnable, Peers.Listener {
     private final FaultyLeaderDetector leader;
     private final BlockProposalVoteDecider proposals;
     private final BlockCatchUp adoption;
+    private final FinalityLongWaitLog longWaits;
 
     private volatile long toldAt = Long.MIN_VALUE / 2;
     private long behindAt = -1;
@@ -59,7 +61,8 @@ final class PeerSync implements Runnable, Peers.Listener {
         this.clock = parts.clock();
         this.self = parts.identity().name();
         this.questions = new PeerQueryScheduler(clock);
-        this.batches = new BatchForwarder(parts, chain, pool, outcomes, intake, questions);
+        this.batches = new BatchForwarder(parts, chain, pool, outcomes, intake, questions, states);
+        this.longWaits = new FinalityLongWaitLog(parts, chain, pool, states);
         this.votes = new PeerVoteCollector(parts, chain, states, questions, this::tell);
         this.shunned = new ShunnedLeaders(self);
         this.leader = new FaultyLeaderDetector(parts, chain, pool, states, shunned);
@@ -104,6 +107,7 @@ final class PeerSync implements Runnable, Peers.Listener {
 
     /** Does everything that is due now. */
     void tick() {
+        longWaits.tick();
         syncWhenQuiet();
         if (peers.names().isEmpty()) {
             return;
@@ -238,6 +242,21 @@ final class PeerSync implements Runnable, Peers.Listener {
     int present() {
         ValidatorSet set = chain.setInForce();
         return (chain.member() ? 1 : 0) + states.heardSince(set, self, clock.millis() - PeerStates.SILENCE_MILLIS_MAX);
+    }
+
+    /** How many of those are not known to have stopped signing. */
+    int presentAndSigning() {
+        long now = clock.millis();
+        List<String> heard = heardLately();
+        return (int) chain.setInForce().validators().stream()
+                .filter(v -> v.name().equals(self) || heard.contains(v.name()))
+                .filter(v -> chain.signatures().state(v, now) != SigningState.MISSING)
+                .count();
+    }
+
+    /** Whether a block or a batch has waited for several seconds, and no block became final meanwhile. */
+    boolean isBlockOverdue() {
+        return longWaits.isBlockOverdue();
     }
 
     /** The nodes, validators or not, that sent a message lately. */

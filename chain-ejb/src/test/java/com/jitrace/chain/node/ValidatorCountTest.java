@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.chain.checkpoint.CheckpointCertificate;
 import com.jitrace.chain.checkpoint.CheckpointText;
 import com.jitrace.chain.checkpoint.NoteSignatureLine;
+import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.gateway.ChainNetworkStatus;
 import com.jitrace.chain.gateway.ValidatorCount;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.node.peer.PeerMessage;
+import com.jitrace.chain.signing.SignedBatch;
 import com.jitrace.chain.validator.Vote;
 import java.util.List;
 import java.util.Optional;
@@ -110,6 +112,34 @@ class ValidatorCountTest extends Cluster {
             assertThat(countAt("v1")).matches(count -> count.missing().isEmpty() || count.standsStill());
         }
         assertThat(countAt("v1").standsStill()).isTrue();
+    }
+
+    @Test
+    void batchesAreRefusedWhileTooFewSignThoughAllAnswer() throws InterruptedException {
+        withoutOrdering.add("v4");
+        seconds(82);
+        withoutOrdering.add("v3");
+        cut.add("v3");
+        SignedBatch accepted = submitted("v1", "accepted");
+        seconds(7);
+        assertThat(member("v1").node().submit(introduction("refused")))
+                .isEqualTo(new BatchSubmissionResult.Busy(5_000, "2 of 4 validators sign, and a block needs 3"));
+
+        withoutOrdering.remove("v4");
+        seconds(3);
+        assertThat(isFinal("v1", accepted)).isTrue();
+        assertThat(member("v1").node().standstill()).isEmpty();
+    }
+
+    @Test
+    void aValidatorThatIsBackButHasNotSignedYetCausesNoRefusal() throws InterruptedException {
+        cut.add("v4");
+        seconds(82);
+        cut.clear();
+        cut.add("v3");
+        seconds(10);
+        assertThat(countAt("v1").missing()).containsExactly("v4");
+        assertThat(member("v1").node().standstill()).isEmpty();
     }
 
     @Test

@@ -3,6 +3,7 @@ package com.jitrace.chain.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.checkpoint.VerificationKey;
+import com.jitrace.rules.TestSize;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -76,6 +77,68 @@ class MembersIT {
             System.out.println("members under load: " + operators.changes() + " changes of the validators, "
                     + four.finals.size() + " acknowledged, all there once, of " + read[2] + " in " + read[1]
                     + " blocks equal on all " + four.members.size());
+        }
+    }
+
+    /** With one of four down, the first block of the five needs the newcomer. */
+    @Test
+    void anAdmissionDoesNotPauseAChainThatNeedsTheNewcomerAtOnce() throws Exception {
+        try (Four four = new Four(folder, 4, 200)) {
+            Electorate operators = new Electorate(four);
+            four.startAll();
+            Four.Member clerk = four.members.getFirst();
+            clerk.awaitHeight(150);
+            Four.Member fifth = four.join(folder.resolve("v5"));
+            fifth.quiet = true;
+            fifth.start();
+            VerificationKey newcomer = fifth.joined.orElseThrow().vkey();
+            Four.Member down = four.members.remove(3);
+            try {
+                down.kill();
+                Four.await("the fifth is up", () -> fifth.up);
+                operators.follows(fifth);
+                Four.await(
+                        "the fifth listens",
+                        () -> four.members.stream()
+                                .anyMatch(member -> member.log().contains("[" + newcomer.name() + "] listen")));
+                four.nextFinal();
+
+                long begun = System.currentTimeMillis();
+                operators.add(clerk, newcomer);
+                clerk.awaitHeight(clerk.head().height() + 20);
+                four.nextFinal();
+                long[] lags = four.lags(begun, System.currentTimeMillis());
+                System.out.println(
+                        "admission with one validator down: final after at most " + lags[lags.length - 1] + " ms");
+                assertThat(lags[lags.length - 1]).isLessThan(TestSize.isFull() ? 2_000 : 20_000);
+            } finally {
+                four.members.add(down);
+            }
+            down.start();
+            four.endLevel();
+            four.stopAndCheck();
+        }
+    }
+
+    /** Raft needs both for an election, and the second is no founder of its group. */
+    @Test
+    void eitherOfTwoValidatorsComesBackAfterRaftsFolderWasMovedAside() throws Exception {
+        try (Four four = new Four(folder, 1, 200)) {
+            Four.Member second = four.join(folder.resolve("v2"));
+            four.startAll();
+            four.nextFinal();
+            new Electorate(four).add(second, second.joined.orElseThrow().vkey());
+            for (Four.Member damaged : four.members) {
+                four.nextFinal();
+                for (Four.Member member : four.members) {
+                    member.stop();
+                }
+                Files.move(damaged.home.resolve("chain/ratis"), damaged.home.resolve("aside"));
+                four.startAll();
+            }
+            four.nextFinal();
+            four.endLevel();
+            four.stopAndCheck();
         }
     }
 

@@ -1,7 +1,11 @@
 package com.jitrace.chain.adapter.ratis;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
+import java.net.Socket;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,20 +20,30 @@ import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
+import org.apache.ratis.util.JavaUtils;
+import org.apache.ratis.util.NetUtils;
 
 /**
- * Makes the Raft group follow the validator set, one node at a time. Validators vote in the group; a node that left the set remains as a listener
- * while it is reachable. Raft brings a new member up to date before it counts. Until the change is complete, the old group orders the blocks. That
- * is safe, because certificates depend on the validator set alone.
+ * Makes the Raft group follow the validator set, one node at a time. Validators vote in the group. Every other node that is reachable listens, so
+ * that it has each proposed block by the time it becomes a validator. Until a change is complete, the old group orders the blocks. That is safe,
+ * because certificates depend on the validator set alone.
  */
 final class RaftMembership {
     private static final System.Logger LOG = System.getLogger(RaftMembership.class.getName());
 
-    /** Pause between two steps, or before a failed step is tried again. */
+    /** Pause before a failed step is tried again. */
     static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /** Raft may never answer a request. If the request succeeded, the group's configuration shows it. */
     static final long ANSWER_NANOS_MAX = TimeUnit.SECONDS.toNanos(20);
+
+    /** No other change can be made while Raft waits for a new listener, so one that failed waits twice as long each time, up to 17 minutes. */
+    private static final int DOUBLINGS_MAX = 9;
+
+    private static final int CONNECT_MILLIS_MAX = 1_000;
+
+    private record Failures(int count, long retryAt) {}
 
     /**
      * The next configuration of the group.
@@ -50,6 +64,11 @@ final class RaftMembership {
     private Optional<CompletableFuture<RaftClientReply>> asked = Optional.empty();
     private long askedAt;
     private long notBefore;
+    private final Map<String, Failures> failedListeners = new HashMap<>();
+    /** The listener that the last step adds. */
+    private Optional<String> invited = Optional.empty();
+    /** When Ratis gives up on a new member, it stops sending to the listeners too, until they are added again. */
+    private boolean listenersAreCutOff;
 
     /** @param addresses host:port by name */
     RaftMembership(String self, Map<String, String> addresses, LongSupplier nanos) {
@@ -110,7 +129,13 @@ final class RaftMembership {
             LOG.log(Level.WARNING, "{0}: Raft did not answer whether who orders was changed", self);
             asked = Optional.empty();
         }
-        Optional<Step> step = next(voters, listeners, names, heard);
+        listenersAreCutOff &= !listeners.isEmpty();
+        Optional<Step> step = Optional.of(next(voters, listeners, names, heard))
+                .filter(next -> !next.equals(new Step(voters, listeners)));
+        invited = step.stream()
+                .flatMap(s -> s.listeners().stream())
+                .filter(name -> !listeners.contains(name) && !voters.contains(name))
+                .findFirst();
         step.ifPresent(s -> {
             LOG.log(Level.INFO, "{0}: {1} shall order, {2} listen", self, s.voters(), s.listeners());
             notBefore = now + AGAIN_NANOS;
@@ -120,29 +145,74 @@ final class RaftMembership {
 
     /**
      * First removes a voter that is no validator, because it counts for the group's majority even if it is gone for ever. Then adds a validator
-     * that is reachable. Listeners that are not reachable are removed; they get the missing blocks as certified blocks.
+     * that is reachable, then removes listeners that are not, and at last adds a listener.
      */
-    private Optional<Step> next(
-            Set<String> voters, Set<String> listeners, Set<String> names, Collection<String> heard) {
+    private Step next(Set<String> voters, Set<String> listeners, Set<String> names, Collection<String> heard) {
+        Set<String> reachable = new TreeSet<>(heard);
+        reachable.retainAll(addresses.keySet());
         Set<String> order = new TreeSet<>(voters);
-        Set<String> listen = new TreeSet<>(listeners);
-        listen.retainAll(heard);
+        Set<String> listen = new TreeSet<>(listenersAreCutOff ? Set.of() : listeners);
+        listen.retainAll(reachable);
         Optional<String> leaving =
                 voters.stream().filter(v -> !names.contains(v)).findFirst();
-        Optional<String> coming = names.stream()
-                .filter(n -> !voters.contains(n) && heard.contains(n) && addresses.containsKey(n))
-                .sorted()
+        Optional<String> coming = reachable.stream()
+                .filter(n -> names.contains(n) && !voters.contains(n))
                 .findFirst();
         if (leaving.isPresent()) {
             order.remove(leaving.get());
-            leaving.filter(heard::contains).ifPresent(listen::add);
-        } else {
-            coming.ifPresent(order::add);
+            leaving.filter(reachable::contains).ifPresent(listen::add);
+        } else if (coming.isPresent()) {
+            // Ratis 3.3 never counts a listener as caught up. Promoted directly, it would take no part in the next
+            // election, and any listener that has failed would fail the change. So they all leave for a moment.
+            listen.clear();
+            if (listeners.isEmpty()) {
+                order.add(coming.get());
+            }
+        } else if (listen.equals(listeners)) {
+            reachable.stream()
+                    .filter(n -> !voters.contains(n) && !listeners.contains(n) && mayBeInvited(n))
+                    .findFirst()
+                    .ifPresent(listen::add);
         }
-        listen.removeAll(order);
-        listen.retainAll(addresses.keySet());
-        Step step = new Step(order, listen);
-        return step.equals(new Step(voters, listeners)) ? Optional.empty() : Optional.of(step);
+        return new Step(order, listen);
+    }
+
+    /**
+     * Fails if the last step adds a listener whose Raft port is closed, as on a node that still starts or has halted. While blocks are ordered
+     * steadily, Ratis would wait for it without a limit, and refuse each other change meanwhile.
+     */
+    synchronized CompletableFuture<Void> checkInvited() {
+        return invited.map(addresses::get)
+                .map(address -> CompletableFuture.runAsync(() -> connect(address), Thread::startVirtualThread))
+                .orElseGet(() -> CompletableFuture.completedFuture(null));
+    }
+
+    private static void connect(String address) {
+        try (Socket socket = new Socket()) {
+            socket.connect(NetUtils.createSocketAddr(address), CONNECT_MILLIS_MAX);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Raft's port " + address + " does not answer", e);
+        }
+    }
+
+    private boolean mayBeInvited(String name) {
+        Failures failures = failedListeners.get(name);
+        return failures == null || nanos.getAsLong() - failures.retryAt() >= 0;
+    }
+
+    private void answered(boolean success, boolean memberWasSilent) {
+        long now = nanos.getAsLong();
+        asked = Optional.empty();
+        notBefore = success || memberWasSilent ? now : now + AGAIN_NANOS;
+        listenersAreCutOff |= memberWasSilent;
+        if (success) {
+            invited.ifPresent(failedListeners::remove);
+        } else if (invited.isPresent()) {
+            Failures before = failedListeners.getOrDefault(invited.get(), new Failures(0, now));
+            int count = before.count() + 1;
+            failedListeners.put(
+                    invited.get(), new Failures(count, now + (AGAIN_NANOS << Math.min(count, DOUBLINGS_MAX))));
+        }
     }
 
     /** Registers the request that is under way. If it fails, {@link #due} returns the step again. */
@@ -154,8 +224,9 @@ final class RaftMembership {
         answer.whenComplete((reply, failure) -> {
             synchronized (this) {
                 if (asked.filter(a -> a == answer).isPresent()) {
-                    asked = Optional.empty();
-                    notBefore = nanos.getAsLong() + AGAIN_NANOS;
+                    Throwable cause =
+                            failure == null ? reply.getException() : JavaUtils.unwrapCompletionException(failure);
+                    answered(failure == null && reply.isSuccess(), cause instanceof ReconfigurationTimeoutException);
                 }
             }
             if (failure != null || !reply.isSuccess()) {

@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
@@ -18,6 +19,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.util.FileUtils;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
@@ -49,6 +51,7 @@ final class RaftServerFactory {
     private final RaftGroupId groupId;
     private final RaftMembership membership;
     private final RaftCallFilter filter;
+    private Set<String> firstMembers;
 
     RaftServerFactory(
             RatisOrdering.Settings settings, RaftGroupId groupId, RaftMembership membership, RaftCallFilter filter) {
@@ -56,19 +59,35 @@ final class RaftServerFactory {
         this.settings = settings;
         this.groupId = groupId;
         this.membership = membership;
+        this.firstMembers = settings.founders();
+    }
+
+    /** Sets the group of a server whose files name none. */
+    void beginWith(Set<String> members) {
+        firstMembers = Set.copyOf(members);
+    }
+
+    /** The next server is in no group until a leader adds it. The previous one must be closed. */
+    void deleteFiles() throws IOException {
+        FileUtils.deleteFully(groupFolder());
+        firstMembers = Set.of();
+    }
+
+    private Path groupFolder() {
+        return settings.folder().resolve(groupId.getUuid().toString());
     }
 
     /** Call this before a server starts: it reads the log then. */
     void cutTornEnd() throws IOException {
-        RaftLogTailRepair.cut(settings.folder().resolve(groupId.getUuid().toString()));
+        RaftLogTailRepair.cut(groupFolder());
     }
 
     /** Creates a server without starting it. The previous one must be closed. */
     RaftServer server(BlockStateMachine machine) throws IOException {
         boolean fresh = isFresh(settings.folder(), groupId.getUuid().toString());
         Files.createDirectories(settings.folder());
-        List<RaftPeer> members = settings.founders().contains(settings.peer())
-                ? membership.peers(settings.founders(), RaftPeerRole.FOLLOWER)
+        List<RaftPeer> members = firstMembers.contains(settings.peer())
+                ? membership.peers(firstMembers, RaftPeerRole.FOLLOWER)
                 : List.of();
         return RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(settings.peer()))
@@ -139,6 +158,10 @@ final class RaftServerFactory {
         if (settings.alone()) {
             RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(p, TimeDuration.valueOf(50, TimeUnit.MILLISECONDS));
             RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(p, TimeDuration.valueOf(150, TimeUnit.MILLISECONDS));
+        } else {
+            // A leader that has missed its majority for a moment often has the longest log, so no other can be elected
+            // while it waits. Ratis's own wait is 10 s.
+            RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(p, TimeDuration.valueOf(3, TimeUnit.SECONDS));
         }
         RaftServerConfigKeys.LeaderElection.setPreVote(p, true);
         RaftServerConfigKeys.setStagingTimeout(p, TimeDuration.valueOf(JOIN_SECONDS_MAX, TimeUnit.SECONDS));

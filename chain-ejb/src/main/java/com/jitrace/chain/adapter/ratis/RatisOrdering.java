@@ -117,15 +117,18 @@ public final class RatisOrdering implements BlockOrdering {
     private final RaftMembership membership;
     private final RaftServerFactory setup;
     private final RaftCallFilter filter;
+    private final StaleRaftLogDetector staleLogDetector = new StaleRaftLogDetector();
     private volatile BlockStateMachine machine = new BlockStateMachine();
-    private volatile RaftServer server;
+    /** Made at the start, because Ratis does not release the threads of a server that is closed before it. */
+    private volatile Optional<RaftServer> made = Optional.empty();
+
     private Consumer consumer = (term, body) -> Taking.DONE;
     private long begunAt = System.nanoTime();
     private boolean left;
     private CompletableFuture<Boolean> handingOver = CompletableFuture.completedFuture(true);
     private int handedOver;
 
-    public RatisOrdering(Settings settings) throws IOException {
+    public RatisOrdering(Settings settings) {
         this.settings = settings;
         String group = settings.chainId() + "/" + settings.epoch();
         this.groupId = RaftGroupId.valueOf(UUID.nameUUIDFromBytes(
@@ -134,7 +137,18 @@ public final class RatisOrdering implements BlockOrdering {
         this.membership = new RaftMembership(settings.peer(), settings.addresses(), System::nanoTime);
         this.filter = new RaftCallFilter(settings.tls());
         this.setup = new RaftServerFactory(settings, groupId, membership, filter);
-        this.server = setup.server(machine);
+    }
+
+    private RaftServer server() throws IOException {
+        return made.orElseThrow(() -> new IOException("Raft has not begun"));
+    }
+
+    /** The founders may have left long ago, and a node that is in no group takes no part in an election. */
+    @Override
+    public void beginWith(Set<String> validators) {
+        if (!settings.alone()) {
+            setup.beginWith(validators);
+        }
     }
 
     @Override
@@ -155,8 +169,9 @@ public final class RatisOrdering implements BlockOrdering {
     private void begin() throws BindException {
         machine.consumer(consumer);
         try {
+            made = Optional.of(setup.server(machine));
             setup.cutTornEnd();
-            server.start();
+            server().start();
             checkNothingIsMissing();
         } catch (IOException | RuntimeException e) {
             List<Throwable> causes = causes(e);
@@ -191,10 +206,29 @@ public final class RatisOrdering implements BlockOrdering {
         }
         begunAt = System.nanoTime();
         LOG.log(Level.WARNING, "{0}: Raft had ended itself and begins again", settings.peer());
+        restart(false);
+    }
+
+    /** A listener's log decides nothing, so it is deleted if it no longer fits the group's. */
+    @Override
+    public void listen(long height) {
+        if (!left
+                && !leads()
+                && staleLogDetector.isStale(machine.getLastAppliedTermIndex().getIndex(), height, System.nanoTime())) {
+            LOG.log(Level.INFO, "{0} has missed proposed blocks, and begins its Raft log anew", settings.peer());
+            restart(true);
+        } else {
+            takePart();
+        }
+    }
+
+    private void restart(boolean withoutFiles) {
         close();
         try {
             machine = new BlockStateMachine();
-            server = setup.server(machine);
+            if (withoutFiles) {
+                setup.deleteFiles();
+            }
             begin();
         } catch (IOException e) {
             LOG.log(Level.WARNING, "{0}: Raft cannot begin again now: {1}", settings.peer(), e.getMessage());
@@ -205,7 +239,7 @@ public final class RatisOrdering implements BlockOrdering {
     /** Whether Raft has stopped and released its files. */
     boolean hasEnded() {
         try {
-            return server.getDivision(groupId).getInfo().getLifeCycleState() == LifeCycle.State.CLOSED;
+            return server().getDivision(groupId).getInfo().getLifeCycleState() == LifeCycle.State.CLOSED;
         } catch (IOException e) {
             return true;
         }
@@ -213,7 +247,7 @@ public final class RatisOrdering implements BlockOrdering {
 
     /** If the snapshot file is missing, Ratis waits for ever, without a message, for entries that it deleted long ago. */
     private void checkNothingIsMissing() throws IOException {
-        long first = server.getDivision(groupId).getRaftLog().getStartIndex();
+        long first = server().getDivision(groupId).getRaftLog().getStartIndex();
         long applied = machine.getLastAppliedTermIndex().getIndex();
         if (applied + 1 < first) {
             throw new IOException("the log begins at entry " + first + ", and no note says that this node got so far");
@@ -231,7 +265,7 @@ public final class RatisOrdering implements BlockOrdering {
     @Override
     public boolean leads() {
         try {
-            return server.getDivision(groupId).getInfo().isLeaderReady();
+            return server().getDivision(groupId).getInfo().isLeaderReady();
         } catch (IOException e) {
             return false;
         }
@@ -240,7 +274,7 @@ public final class RatisOrdering implements BlockOrdering {
     @Override
     public long term() {
         try {
-            return server.getDivision(groupId).getInfo().getCurrentTerm();
+            return server().getDivision(groupId).getInfo().getCurrentTerm();
         } catch (IOException e) {
             return -1;
         }
@@ -249,7 +283,7 @@ public final class RatisOrdering implements BlockOrdering {
     @Override
     public Optional<String> leader() {
         try {
-            return Optional.ofNullable(server.getDivision(groupId).getInfo().getLeaderId())
+            return Optional.ofNullable(server().getDivision(groupId).getInfo().getLeaderId())
                     .map(RaftPeerId::toString);
         } catch (IOException e) {
             return Optional.empty();
@@ -268,14 +302,15 @@ public final class RatisOrdering implements BlockOrdering {
             return;
         }
         try {
-            RaftConfiguration now = server.getDivision(groupId).getRaftConf();
+            RaftConfiguration now = server().getDivision(groupId).getRaftConf();
             membership
                     .due(
                             RaftMembership.names(now.getCurrentPeers()),
                             RaftMembership.names(now.getCurrentPeers(RaftPeerRole.LISTENER)),
                             names,
                             heard)
-                    .ifPresent(step -> membership.under(changed(membership.arguments(step))));
+                    .ifPresent(step -> membership.under(
+                            membership.checkInvited().thenCompose(open -> changed(membership.arguments(step)))));
         } catch (IOException e) {
             LOG.log(Level.WARNING, "who orders is not known now: {0}", String.valueOf(e.getMessage()));
         }
@@ -283,8 +318,8 @@ public final class RatisOrdering implements BlockOrdering {
 
     private CompletableFuture<RaftClientReply> changed(SetConfigurationRequest.Arguments next) {
         try {
-            return server.setConfigurationAsync(
-                    new SetConfigurationRequest(clientId, peerId, groupId, calls.incrementAndGet(), next));
+            return server().setConfigurationAsync(
+                            new SetConfigurationRequest(clientId, peerId, groupId, calls.incrementAndGet(), next));
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -300,7 +335,7 @@ public final class RatisOrdering implements BlockOrdering {
             return;
         }
         try {
-            List<RaftPeerId> others = server.getDivision(groupId).getRaftConf().getCurrentPeers().stream()
+            List<RaftPeerId> others = server().getDivision(groupId).getRaftConf().getCurrentPeers().stream()
                     .map(RaftPeer::getId)
                     .filter(id -> !id.equals(peerId) && heard.contains(id.toString()))
                     .sorted(Comparator.comparing(RaftPeerId::toString))
@@ -310,7 +345,7 @@ public final class RatisOrdering implements BlockOrdering {
             }
             RaftPeerId next = others.get(handedOver++ % others.size());
             LOG.log(Level.WARNING, "{0} asks {1} to lead", settings.peer(), next);
-            handingOver = server.transferLeadershipAsync(new TransferLeadershipRequest(
+            handingOver = server().transferLeadershipAsync(new TransferLeadershipRequest(
                             clientId, peerId, groupId, calls.incrementAndGet(), next, HAND_OVER_MILLIS_MAX))
                     .thenApply(RaftClientReply::isSuccess);
         } catch (IOException e) {
@@ -330,7 +365,7 @@ public final class RatisOrdering implements BlockOrdering {
                 .setType(RaftClientRequest.writeRequestType())
                 .build();
         try {
-            return server.submitClientRequestAsync(request).thenApply(RaftClientReply::isSuccess);
+            return server().submitClientRequestAsync(request).thenApply(RaftClientReply::isSuccess);
         } catch (IOException e) {
             LOG.log(Level.WARNING, "a proposal was not taken: {0}", String.valueOf(e.getMessage()));
             return CompletableFuture.completedFuture(false);
@@ -359,7 +394,9 @@ public final class RatisOrdering implements BlockOrdering {
     @Override
     public void close() {
         try {
-            server.close();
+            if (made.isPresent()) {
+                server().close();
+            }
         } catch (IOException e) {
             LOG.log(Level.WARNING, "closing Ratis: {0}", String.valueOf(e.getMessage()));
         }

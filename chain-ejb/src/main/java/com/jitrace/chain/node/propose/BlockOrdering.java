@@ -27,6 +27,11 @@ public interface BlockOrdering extends AutoCloseable {
         }
     }
 
+    /** Names the present validators, for an ordering that has lost its own files. A validator calls it once, before it uses the ordering. */
+    default void beginWith(Set<String> validators) {
+        // this ordering has no members
+    }
+
     /** Starts delivering. */
     void start(Consumer consumer);
 
@@ -62,6 +67,15 @@ public interface BlockOrdering extends AutoCloseable {
 
     /** Restarts the ordering on this node if it has stopped by itself. Validators call it repeatedly; it does nothing while the ordering runs. */
     default void takePart() {
+        // this ordering has no members
+    }
+
+    /**
+     * The same for a node that is no validator, so that it has the proposed blocks when it becomes one.
+     *
+     * @param height of its last certified block
+     */
+    default void listen(long height) {
         // this ordering has no members
     }
 

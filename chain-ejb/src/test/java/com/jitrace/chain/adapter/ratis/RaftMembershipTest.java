@@ -1,7 +1,12 @@
 package com.jitrace.chain.adapter.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.jitrace.chain.wiring.OwnPorts;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +19,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
+import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 import org.junit.jupiter.api.Test;
 
 /** The changes of the Raft group that are requested, one step at a time. */
@@ -42,7 +48,6 @@ class RaftMembershipTest {
         voters = step.voters();
         listeners = step.listeners();
         membership.under(CompletableFuture.completedFuture(reply(true)));
-        nanos += RaftMembership.AGAIN_NANOS;
     }
 
     private static RaftClientReply reply(boolean success) {
@@ -77,15 +82,55 @@ class RaftMembershipTest {
     }
 
     @Test
-    void whoLeavesListensAsLongAsItIsThereAndMayComeBack() {
+    void whoLeavesListensAsLongAsItIsThere() {
         Set<String> three = Set.of("v1", "v2", "v3");
         RaftMembership.Step out = due(three, "v2", "v3", "v4").orElseThrow();
         assertThat(out).isEqualTo(new RaftMembership.Step(three, Set.of("v4")));
         done(out);
         assertThat(due(three, "v2", "v3", "v4")).isEmpty();
-        assertThat(due(FOUR, "v2", "v3", "v4")).isEqualTo(step(FOUR));
-        nanos += RaftMembership.AGAIN_NANOS;
         assertThat(due(three, "v2", "v3")).isEqualTo(step(three));
+    }
+
+    @Test
+    void aNewNodeListensFirstAndLeavesForAMomentToBeAddedAsAVoter() {
+        Set<String> five = Set.of("v1", "v2", "v3", "v4", "v5");
+        assertNext(FOUR, step(FOUR, "v5"));
+        assertNext(FOUR, step(FOUR, "v5", "v6"));
+        assertNext(five, step(FOUR));
+        assertNext(five, step(five));
+        assertNext(five, step(five, "v6"));
+    }
+
+    @Test
+    void aListenerThatRaftCannotReachIsAskedEverLessOftenAndTheOthersAreAddedAgain() {
+        assertNext(FOUR, step(FOUR, "v5"));
+        for (int pauses : List.of(2, 4, 8)) {
+            assertThat(due(FOUR, "v5", "v6")).isEqualTo(step(FOUR, "v5", "v6"));
+            membership.under(CompletableFuture.failedFuture(new ReconfigurationTimeoutException("v6 is silent")));
+            assertNext(FOUR, step(FOUR));
+            assertNext(FOUR, step(FOUR, "v5"));
+            nanos += pauses * RaftMembership.AGAIN_NANOS - 1;
+            assertThat(due(FOUR, "v5", "v6")).isEmpty();
+            nanos++;
+        }
+    }
+
+    @Test
+    void aNodeIsAskedToListenOnlyIfItsPortIsOpen() throws IOException {
+        int port = OwnPorts.next();
+        membership.addresses(Map.of("v1", "127.0.0.1:1", "v5", "127.0.0.1:" + port));
+        assertThat(due(FOUR, "v5")).isEqualTo(step(FOUR, "v5"));
+        assertThatThrownBy(membership.checkInvited()::join).hasMessageContaining(port + " does not answer");
+        try (ServerSocket open = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"))) {
+            membership.checkInvited().join();
+            open.accept().close();
+        }
+    }
+
+    /** No time passes, because a step that succeeded is followed at once. */
+    private void assertNext(Set<String> names, Optional<RaftMembership.Step> expected) {
+        assertThat(due(names, "v5", "v6")).isEqualTo(expected);
+        done(expected.orElseThrow());
     }
 
     @Test
@@ -98,9 +143,9 @@ class RaftMembershipTest {
             TreeSet<String> differ = new TreeSet<>(next.voters());
             differ.removeAll(before);
             assertThat(differ.size() + before.size() - (next.voters().size() - differ.size()))
-                    .isEqualTo(1);
+                    .isLessThanOrEqualTo(1);
             done(next);
-            assertThat(++steps).isLessThanOrEqualTo(5);
+            assertThat(++steps).isLessThanOrEqualTo(6);
         }
     }
 

@@ -124,6 +124,9 @@ public class ConsolePageContext {
         if (why instanceof ChainStandstill.TooFewHeard few) {
             return say("standstill.heard", few.heard(), few.validators(), few.quorum());
         }
+        if (why instanceof ChainStandstill.TooFewSign few) {
+            return say("standstill.signing", few.signing(), few.validators(), few.quorum());
+        }
         if (why instanceof ChainStandstill.Halted haltReason) {
             return say(haltReason.alone() ? "standstill.doubt-alone" : "standstill.doubt");
         }
