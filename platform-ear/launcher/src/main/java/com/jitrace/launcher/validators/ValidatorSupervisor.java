@@ -5,6 +5,7 @@ import com.jitrace.launcher.process.ChildRefusal;
 import com.jitrace.launcher.process.PortOwnerFinder;
 import com.jitrace.launcher.process.ShellCommands;
 import com.jitrace.launcher.trouble.StartFailedException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -14,7 +15,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Keeps one validator running. When the process ends, it is restarted after a pause, which grows while the process keeps ending early. One whose folder needs a person stays stopped. */
+/** Keeps one validator running. When the process ends, it is restarted after a pause, which grows while the process keeps ending early. One whose folder needs a person stays stopped until a new node is in its place. */
 final class ValidatorSupervisor {
     static final long PAUSE_MILLIS_MIN = 1_000;
     static final long PAUSE_MILLIS_MAX = 10_000;
@@ -101,8 +102,18 @@ final class ValidatorSupervisor {
                                         "join",
                                         program.home(),
                                         program.folder().root()),
-                        "Run the command that this prints for the other nodes, and restart JiTrace. On the page Network, remove"
+                        "The new node then starts by itself. Run the command that this prints for the other nodes. On the page Network, remove"
                                 + " the lost validator and add the printed key. See docs/operate/validators.md#a-lost-validator"));
+        startWhenReplaced(aside, chain.resolve("genesis.json"));
+    }
+
+    /** A restart of JiTrace would stop the whole chain. {@code join} writes the genesis last, so the new folder is whole by then. */
+    private void startWhenReplaced(Path aside, Path genesis) {
+        if (Files.exists(aside) && Files.exists(genesis)) {
+            start();
+        } else {
+            later(() -> startWhenReplaced(aside, genesis), PAUSE_MILLIS_MIN);
+        }
     }
 
     private synchronized void died(String how) {
@@ -112,8 +123,12 @@ final class ValidatorSupervisor {
         long ranMillis = (System.nanoTime() - startedNanos) / NANOS_A_MILLI;
         pauseMillis = nextPause(pauseMillis, ranMillis);
         say.accept(how + "; the others go on, it starts again in " + pauseMillis / 1_000 + " s");
+        later(this::start, pauseMillis);
+    }
+
+    private void later(Runnable work, long millis) {
         try {
-            keeper.schedule(this::start, pauseMillis, TimeUnit.MILLISECONDS);
+            keeper.schedule(work, millis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
             say.accept(name + " is not started again: everything stops");
         }

@@ -127,15 +127,16 @@ class PrintedRecoveriesIT {
                         .as("%s", said)
                         .isEqualTo(1);
                 assertThat(count("starts again")).as("only after the kill").isEqualTo(1);
-            }
-        }
-        String joined = paste(String.join("\n", said), "If its data are lost");
-        tell(List.of(home(), home().resolve("validators/2"), home().resolve("validators/4")), joined);
-        assertThat(joined).contains("key for the operators: v5.");
 
-        try (DataFolder folder = DataFolder.open(home(), said::add);
-                ValidatorProcesses beside = ValidatorProcesses.start(folder, settings.application(), 0, said::add)) {
-            awaitSigningAt(beside.processes().get(1), "v1", "v2", "v4");
+                String joined = paste(String.join("\n", said), "If its data are lost");
+                tell(List.of(home(), home().resolve("validators/2"), home().resolve("validators/4")), joined);
+                assertThat(joined).contains("key for the operators: v5.");
+                assertThat(DeadlinePoller.await(
+                                WITHIN, () -> beside.processes().get(1).alive()))
+                        .as("the new node starts by itself")
+                        .isTrue();
+                awaitSigningAt(beside.processes().get(1), "v1", "v2", "v4");
+            }
         }
     }
 
