@@ -28,7 +28,7 @@ public enum WorkKind {
     WARNINGS(1, 1, Duration.ZERO),
     /** Tells the other web nodes that this one lives. */
     HEARTBEAT(1, 1, Duration.ZERO),
-    /** Tells operators of validators that do not sign. */
+    /** Tells operators of validators that do not sign, and of dead web nodes. */
     VALIDATORS(1, 1, Duration.ZERO),
     /** Finds the organisations whose chores are due. */
     SCHEDULE(1, 1, Duration.ZERO);

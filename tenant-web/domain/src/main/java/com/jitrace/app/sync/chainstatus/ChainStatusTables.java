@@ -12,6 +12,8 @@ class ChainStatusTables implements TableOwner {
     @Override
     public List<DatabaseTable> tables() {
         return List.of(
-                DatabaseTable.ofControlDatabase("first_rules"), DatabaseTable.ofControlDatabase("validator_alert"));
+                DatabaseTable.ofControlDatabase("first_rules"),
+                DatabaseTable.ofControlDatabase("validator_alert"),
+                DatabaseTable.ofControlDatabase("web_node_alert"));
     }
 }

@@ -5,10 +5,7 @@ import com.jitrace.app.organisation.background.NextWorkTurn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkTurn;
 import com.jitrace.app.organisation.credential.SecretTokens;
-import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Organisation;
-import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.sync.chainstatus.ValidatorAlert.State;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.ChainNetworkStatus;
@@ -33,8 +30,8 @@ class ValidatorAlertWorker implements BackgroundWork {
     private final ChainGateway chain;
     private final Databases databases;
     private final ValidatorAlertRepository validatorAlertRepository;
-    private final OrganisationDirectory organisationDirectory;
-    private final EventPublisher eventPublisher;
+    private final OperatorAlertPublisher operatorAlertPublisher;
+    private final WebNodeAlertTask webNodeAlertTask;
     private final Clock clock;
 
     @Inject
@@ -42,14 +39,14 @@ class ValidatorAlertWorker implements BackgroundWork {
             ChainGateway chain,
             Databases databases,
             ValidatorAlertRepository validatorAlertRepository,
-            OrganisationDirectory organisationDirectory,
-            EventPublisher eventPublisher,
+            OperatorAlertPublisher operatorAlertPublisher,
+            WebNodeAlertTask webNodeAlertTask,
             Clock clock) {
         this.chain = chain;
         this.databases = databases;
         this.validatorAlertRepository = validatorAlertRepository;
-        this.organisationDirectory = organisationDirectory;
-        this.eventPublisher = eventPublisher;
+        this.operatorAlertPublisher = operatorAlertPublisher;
+        this.webNodeAlertTask = webNodeAlertTask;
         this.clock = clock;
     }
 
@@ -60,7 +57,9 @@ class ValidatorAlertWorker implements BackgroundWork {
 
     @Override
     public NextWorkTurn takeTurn(WorkTurn turn) {
-        check(chain.network());
+        ChainNetworkStatus network = chain.network();
+        check(network);
+        webNodeAlertTask.check(network.self());
         return NextWorkTurn.WHEN_WOKEN;
     }
 
@@ -111,20 +110,13 @@ class ValidatorAlertWorker implements BackgroundWork {
     }
 
     private ValidatorAlert tell(ValidatorAlert alert) {
-        ValidatorAlertEvent event = new ValidatorAlertEvent(
+        OperatorAlertEvent event = new OperatorAlertEvent(
                 SecretTokens.sha256(alert.changedAt() + " " + alert.subject()),
                 (alert.subject().equals(ValidatorAlert.CHAIN) ? "chain." : "validator.")
                         + alert.state().name().toLowerCase(Locale.ROOT),
                 alert.subject(),
                 alert.state() == State.MISSING);
-        for (Organisation organisation : organisationDirectory.all()) {
-            if (organisation.kind() == Organisation.Kind.OPERATOR) {
-                databases.inTransaction(organisation.id(), () -> {
-                    eventPublisher.publish(event);
-                    return true;
-                });
-            }
-        }
+        operatorAlertPublisher.publish(event);
         return alert.asTold();
     }
 

@@ -8,17 +8,17 @@ import com.jitrace.app.organisation.notification.Notifier;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
-/** Makes notifications of {@link ValidatorAlertEvent}. */
+/** Makes notifications of {@link OperatorAlertEvent}. */
 @ApplicationScoped
 class ValidatorNotifications {
     @Produces
     DomainEventListener notifier(NotificationCreator notificationCreator) {
         return new Notifier("validator-notifications", notificationCreator)
                 .on(
-                        ValidatorAlertEvent.TYPE,
-                        ValidatorAlertEvent.class,
+                        OperatorAlertEvent.TYPE,
+                        OperatorAlertEvent.class,
                         alert -> NotificationRecipients.roles(Role.OPERATOR)
-                                .get(alert.kind(), alert.validator(), "/console/network.xhtml")
+                                .get(alert.kind(), alert.subject(), "/console/network.xhtml")
                                 .criticalIf(alert.fault()));
     }
 }

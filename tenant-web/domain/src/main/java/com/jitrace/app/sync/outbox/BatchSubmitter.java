@@ -52,6 +52,18 @@ class BatchSubmitter {
         this.outboxRepository = outboxRepository;
     }
 
+    /** What a signed batch waits for, for the log. */
+    String stage(OutboxRepository.Head batch) {
+        return switch (chain.outcome(batch.batchId())) {
+            case BatchOutcome.Final certified -> "its read model to take block " + certified.height();
+            case BatchOutcome.Waiting waiting -> "the chain to certify it";
+            case BatchOutcome.Refused refused -> "its refusal to be stored, or a new signature";
+            case BatchOutcome.Unknown unknown ->
+                "this node of the chain to accept it"
+                        + chain.standstill().map(why -> ": " + why.sentence()).orElse("");
+        };
+    }
+
     /** The rows are marked at the end, because a commit between two batches would give each a block of its own. */
     void submit(OrganisationId organisation, List<OutboxRepository.Head> open) {
         batchOutcomeRecorder.submitted(organisation, submitInOrder(organisation, open));

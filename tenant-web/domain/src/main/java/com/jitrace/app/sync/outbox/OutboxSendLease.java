@@ -64,9 +64,9 @@ final class OutboxSendLease {
         return taken;
     }
 
-    /** Releases the lease, if this node has it. */
+    /** Releases the lease, if this node has it. After a failure the next call tries again, or the other nodes would wait until it expires. */
     void over(OrganisationId organisation) {
-        if (heldUntil.remove(organisation) != null) {
+        if (heldUntil.replace(organisation, 0L) != null) {
             databases.inTransaction(organisation, () -> {
                 WorkLease lease = outboxRepository.lockLease();
                 boolean ours = lease.isOf(node);
@@ -75,6 +75,7 @@ final class OutboxSendLease {
                 }
                 return ours;
             });
+            heldUntil.remove(organisation);
         }
     }
 

@@ -81,7 +81,7 @@ public class OutboxSender {
     }
 
     /** What the oldest record waits for. */
-    private static String stage(List<OutboxRepository.Head> open, Map<Long, Long> parked, boolean sends) {
+    private String stage(List<OutboxRepository.Head> open, Map<Long, Long> parked, boolean sends) {
         if (open.isEmpty()
                 || parked.values().stream()
                         .anyMatch(since -> since <= open.getFirst().openSince())) {
@@ -90,9 +90,7 @@ public class OutboxSender {
         if (!sends) {
             return "another web node, which has the lease for sending";
         }
-        return open.getFirst().isSigned()
-                ? "the chain to certify it, or the read model to take its block"
-                : "its signature";
+        return open.getFirst().isSigned() ? batchSubmitter.stage(open.getFirst()) : "its signature";
     }
 
     private static List<Long> unsigned(List<OutboxRepository.Head> open) {

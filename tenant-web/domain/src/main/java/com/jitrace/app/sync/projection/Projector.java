@@ -24,6 +24,7 @@ public class Projector {
     private final ProjectionBarrier barrier;
     private final Set<OrganisationId> behind = ConcurrentHashMap.newKeySet();
     private final OrganisationQueue due = new OrganisationQueue(1);
+    private final ProjectionLongWaitLog longWaitLog = new ProjectionLongWaitLog();
     private final ReentrantLock catchingUp = new ReentrantLock();
     private final ReadModelRebuildTask readModelRebuildTask;
 
@@ -43,11 +44,13 @@ public class Projector {
 
     /** Routes the new blocks. The read models that they concern have to {@link #followNext} then, except those that stay {@link #behind}. */
     void announce() {
-        blockRoutingService.route(organisation -> {
-            if (!behind.contains(organisation)) {
-                due.add(organisation);
-            }
-        });
+        longWaitLog.during(
+                "routing new blocks",
+                () -> blockRoutingService.route(organisation -> {
+                    if (!behind.contains(organisation)) {
+                        due.add(organisation);
+                    }
+                }));
     }
 
     /**
@@ -55,6 +58,7 @@ public class Projector {
      * much work of one organisation does not hold up the others.
      */
     boolean followNext(long waitMillis) throws InterruptedException {
+        longWaitLog.check();
         Optional<OrganisationId> next = due.take(waitMillis);
         next.ifPresent(organisation -> {
             try {
@@ -81,6 +85,7 @@ public class Projector {
 
     /** Tries the organisations that are behind again, on another thread: a database that fails slowly would hold up the others. */
     void catchUp() {
+        longWaitLog.check();
         if (!behind.isEmpty()) {
             background.execute(() -> {
                 if (catchingUp.tryLock()) {
@@ -139,7 +144,7 @@ public class Projector {
 
     private void follow(OrganisationId organisation, boolean recheck) {
         long routed = barrier.routedHeight();
-        follower.follow(organisation, recheck);
+        longWaitLog.during("updating the read model of " + organisation, () -> follower.follow(organisation, recheck));
         barrier.followed(organisation, routed);
     }
 }
