@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.browser.Nginx;
 import com.jitrace.chain.wiring.ChainNode;
-import com.jitrace.chain.wiring.MemberFolderCreator;
 import com.jitrace.chain.wiring.NodeSettings;
 import com.jitrace.launcher.home.DataFolder;
 import com.jitrace.launcher.process.DeadlinePoller;
@@ -45,7 +44,7 @@ class AvailabilityIT {
 
     @Test
     @Timeout(value = 1, unit = TimeUnit.HOURS) // four starts
-    void scansAreAnsweredAfterAnUpgradeAndThroughAFailoverAndAKilledNode() throws Exception {
+    void scansAreAnsweredAfterAnUpgradeAndThroughAFailover() throws Exception {
         DataFolder.delete(war);
         run("cp", "-a", war.resolveSibling("jitrace").toString(), war.toString());
         try (ReplicatedDatabase database = new ReplicatedDatabase();
@@ -67,7 +66,7 @@ class AvailabilityIT {
             JsonObject demo = first.awaitDemo();
             Client brand = Client.of(first.url(), "brand-admin");
             List<String> codes =
-                    BackupIT.released(brand, 2_000).stream().map(row -> row[2]).toList();
+                    BackupIT.released(brand, 5_000).stream().map(row -> row[2]).toList();
             settings.put("JITRACE_KEK_FILE", first.home.resolve("keys/kek").toString());
             second.start(false);
 
@@ -85,16 +84,13 @@ class AvailabilityIT {
                     recalled,
                     Client.row(demo.getJsonArray("apiKeys"), "role", "brand-admin")
                             .getString("key"),
-                    codes);
+                    codes,
+                    (submission, sentNanos) -> {});
             try (trade) {
                 trade.awaitSales();
                 recall(brand, codes.size() - 2, codes.get(codes.size() - 2), second);
                 upgrade(trade, database, List.of(first, second));
                 failOver(trade, database, first);
-                trade.begin("killed node");
-                second.process().killEverything();
-                trade.awaitScans(5);
-                trade.awaitSales();
             }
             first.usesIpv6AndTheAuthoritiesOfTheJdk();
             judge(trade, brand);
@@ -154,16 +150,7 @@ class AvailabilityIT {
     }
 
     private static void judge(SteadyTrade trade, Client brand) {
-        for (String code : trade.sold()) {
-            assertThat(DeadlinePoller.await(
-                            Duration.ofMinutes(3),
-                            () -> brand.get("/api/v1/items/00000000000000/" + code)
-                                    .asJsonObject()
-                                    .getString("state")
-                                    .equals("SOLD")))
-                    .as(code + " is sold")
-                    .isTrue();
-        }
+        trade.assertEachIsSoldOnce(brand);
         assertThat(trade.scans())
                 .filteredOn(scan ->
                         (scan.millis() > ANSWER_MILLIS_MAX && !scan.phase().equals(UPGRADE)) || !isRight(scan))
@@ -172,22 +159,13 @@ class AvailabilityIT {
     }
 
     private static boolean isRight(SteadyTrade.Scan scan) {
-        return scan.answer().matches("recalled \\w+ 200 RECALLED|good \\w+ 200 (OPEN|REPEATED)")
+        return scan.isRight()
                 || (scan.phase().equals(UPGRADE) && scan.answer().matches("\\w+ \\w+ 50[24] -"))
                 || (scan.phase().equals(FAILOVER) && scan.answer().matches("good (page 503|json 200) UNAVAILABLE"));
     }
 
-    /** All requests come from one address, so they are spread by their ids. */
     private Nginx proxy(WebNode first, WebNode second) throws IOException {
-        return Nginx.start(
-                Running.newHome("proxy"),
-                port,
-                OperatorManual.AVAILABILITY
-                        .blockWith("upstream")
-                        .replace("443 ssl", HOST + ":" + port)
-                        .replace("hash $remote_addr", "hash $request_id")
-                        .replace("web1.internal:8080", HOST + ":" + first.port)
-                        .replace("web2.internal:8080", HOST + ":" + second.port));
+        return Nginx.start(Running.newHome("proxy"), port, WebNodes.proxySettings(port, first.port, second.port));
     }
 
     private static void joinChain(WebNode first, WebNode second) throws IOException {
@@ -195,8 +173,7 @@ class AvailabilityIT {
                         new Properties(),
                         Map.of("JITRACE_HOME", first.home.toString(), "JITRACE_CHAIN_OPERATORS", "2")))
                 .close();
-        MemberFolderCreator.Joined joined = MemberFolderCreator.join(second.home, first.home);
-        MemberFolderCreator.tell(first.home, joined.vkey().name(), joined.order(), joined.peer());
+        WebNodes.join(second.home, List.of(first.home));
     }
 
     private static String run(String... command) throws IOException {

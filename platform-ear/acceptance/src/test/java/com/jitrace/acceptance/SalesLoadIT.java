@@ -1,25 +1,28 @@
 package com.jitrace.acceptance;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.jitrace.acceptance.load.Tills;
 import com.jitrace.rules.Ratio;
 import com.jitrace.rules.ReferenceWork;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.junit.jupiter.api.Assertions;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 
 /**
  * Measures scattered sales with idempotency keys by REST until they are final and in the verdict: singly, in requests of 100, and both again with a million sales stored
- * ({@code -Djitrace.load.stored}).
+ * ({@code -Djitrace.load.stored}). On two web nodes it measures the longest pause.
  */
 @Tag("benchmark")
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SalesLoadIT {
 
     private static final Duration ROUND = Duration.ofSeconds(Integer.getInteger("jitrace.load.closed", 15));
@@ -29,6 +32,8 @@ class SalesLoadIT {
     private static final Duration BURST = ROUND.dividedBy(3);
 
     private static final int LARGE = 100;
+    private static final int ROUNDS_ON_TWO_NODES = Integer.getInteger("jitrace.load.rounds", 20);
+    private static final int PAUSE_MILLIS_MAX = 5_000;
 
     /** So few that the JVM's compiler gets its share of the processor. */
     static final int WARM_UP_TILLS = 4;
@@ -60,8 +65,7 @@ class SalesLoadIT {
     private List<Rates> ours = List.of();
     private int sold;
 
-    @BeforeAll
-    void measure() throws IOException, InterruptedException {
+    private void measure() throws IOException, InterruptedException {
         ours = measure(Running.root(), MeasuredData.STORED_SALES);
         if (MeasuredProduct.RELEASE.isPresent()) {
             // without stored sales, which is in its favour
@@ -70,7 +74,8 @@ class SalesLoadIT {
     }
 
     @Test
-    void salesAreAsFastAsTheManualSays() {
+    void salesAreAsFastAsTheManualSays() throws IOException, InterruptedException {
+        measure();
         Rates few = ours.getFirst();
         Rates many = ours.getLast();
         Assertions.assertAll(
@@ -80,6 +85,45 @@ class SalesLoadIT {
                 () -> Ratio.atLeast("single sales with many and few stored", many.single(), few.single(), 0.8),
                 () -> Ratio.atMost(
                         "a sale with a key to one without, processor time", many.costOfKeys(), 1, 1.5, 1.15));
+    }
+
+    /** The nodes take turns in beginning a round, so each of them gets the lease for sending. */
+    @Test
+    void salesOnTwoWebNodesNeverStall() throws IOException, InterruptedException {
+        MeasuredData data = MeasuredData.of(Running.root());
+        Path firstHome = data.newHome();
+        Path secondHome = Running.newHome("second");
+        WebNodes.join(secondHome, List.of(firstHome));
+        try (MeasuredProduct first = new MeasuredProduct(firstHome);
+                LauncherProcess second = secondNode(secondHome, first);
+                FinalityWatch finality = new FinalityWatch(Client.of(first.url(), "distributor"))) {
+            MeasuredShop shop = new MeasuredShop(data.stock());
+            List<Integer> ports = List.of(
+                    URI.create(first.url()).getPort(), URI.create(second.url()).getPort());
+            shop.tills(first).at(ports, finality).sell(WARM_UP_TILLS, 1, ROUND);
+            MeasuredProduct.say("warm-up on two web nodes: final after at most %d ms", finality.longestMillis("start"));
+            List<Long> pauses = new ArrayList<>();
+            for (int number = 1; number <= ROUNDS_ON_TWO_NODES; number++) {
+                String name = "round " + number + " on two web nodes";
+                finality.begin(name);
+                Tills tills = shop.tills(first).at(number % 2 == 0 ? ports : ports.reversed(), finality);
+                tills.sellOnce(1);
+                shop.round(name, first, tills, 1, ROUND);
+                pauses.add(finality.longestMillis(name));
+                MeasuredProduct.say("%s: final after at most %d ms", name, pauses.getLast());
+            }
+            assertThat(pauses)
+                    .as("the longest time of a sale in each round")
+                    .allMatch(millis -> millis < PAUSE_MILLIS_MAX);
+        } finally {
+            WebNodes.printLongWaits(firstHome, secondHome);
+        }
+    }
+
+    private static LauncherProcess secondNode(Path home, MeasuredProduct first) throws IOException {
+        Map<String, String> settings = new HashMap<>(WebNodes.sharing(first.home()));
+        settings.putAll(Map.of("JITRACE_JVM_OPTIONS", "", "JITRACE_BASE_URL", first.url()));
+        return LauncherProcess.start(home, settings).ready();
     }
 
     private void printGoals(Rates release) {

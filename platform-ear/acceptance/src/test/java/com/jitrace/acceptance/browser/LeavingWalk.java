@@ -63,7 +63,7 @@ record LeavingWalk(FreshBrand site, Desk admin, Path zip) {
     }
 
     private String verify(int exitCode) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(JoinedNode.command("verify", zip.toString()))
+        Process process = new ProcessBuilder(ValidatorProcesses.chainJar("verify", zip.toString()))
                 .redirectErrorStream(true)
                 .start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

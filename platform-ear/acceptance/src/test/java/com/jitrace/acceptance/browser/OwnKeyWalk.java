@@ -166,7 +166,7 @@ final class OwnKeyWalk {
         Path zip = folder.resolve("export.zip");
         desk.page().waitForDownload(desk.page().getByTestId("fetch-all")::click).saveAs(zip);
         for (String source : List.of(zip.toString(), String.valueOf(site.url()))) {
-            assertThat(new ProcessBuilder(JoinedNode.command("verify", source))
+            assertThat(new ProcessBuilder(ValidatorProcesses.chainJar("verify", source))
                             .inheritIO()
                             .start()
                             .waitFor())

@@ -25,6 +25,7 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The validators that run beside an application. Tests ask them by HTTP, and end and verify them as an administrator of that machine can. */
@@ -180,6 +181,16 @@ final class ValidatorProcesses {
                     url(number % COUNT + 1)));
         }
         return said;
+    }
+
+    /** The command line of {@code chain.jar} with these arguments. */
+    static String[] chainJar(String... words) {
+        Stream<String> java = Stream.of(
+                Path.of(System.getProperty("java.home"), "bin/java").toString(),
+                "-Xmx128m",
+                "-jar",
+                Running.root().resolve("chain-ejb/target/chain.jar").toString());
+        return Stream.concat(java, Stream.of(words)).toArray(String[]::new);
     }
 
     /** Returns the output of the command; the test fails if the exit code is not 0. */

@@ -22,7 +22,15 @@ public final class Tills {
     /** An accepted request, with one of its codes. */
     public record Sale(long submission, String code, int items) {}
 
-    private final int port;
+    /** Is told of each accepted request. */
+    @FunctionalInterface
+    public interface Listener {
+        /** @param sentNanos when it was first sent, by {@link System#nanoTime} */
+        void accepted(long submission, long sentNanos);
+    }
+
+    private final List<Integer> ports;
+    private final Listener listener;
     private final String key;
     private final Iterator<String> codes;
     private final boolean idempotent;
@@ -33,16 +41,22 @@ public final class Tills {
      * @param codes of the items in stock; each is sold once
      */
     public Tills(int port, String key, Iterator<String> codes) {
-        this(port, key, codes, true);
+        this(List.of(port), key, codes, true, (submission, sentNanos) -> {});
     }
 
     public Tills withoutIdempotencyKeys() {
-        return new Tills(port, key, codes, false);
+        return new Tills(ports, key, codes, false, listener);
     }
 
-    private Tills(int port, String key, Iterator<String> codes, boolean idempotent) {
+    /** The tills are spread evenly over the web nodes with these ports. */
+    public Tills at(List<Integer> nodePorts, Listener told) {
+        return new Tills(nodePorts, key, codes, idempotent, told);
+    }
+
+    private Tills(List<Integer> ports, String key, Iterator<String> codes, boolean idempotent, Listener listener) {
+        this.listener = listener;
         this.idempotent = idempotent;
-        this.port = port;
+        this.ports = ports;
         this.key = key;
         this.codes = codes;
     }
@@ -52,7 +66,8 @@ public final class Tills {
         long end = System.nanoTime() + time.toNanos();
         try (ExecutorService threads = Executors.newFixedThreadPool(count)) {
             List<CompletableFuture<List<Sale>>> tills = IntStream.range(0, count)
-                    .mapToObj(till -> CompletableFuture.supplyAsync(() -> sellUntil(end, itemsPerRequest), threads))
+                    .mapToObj(till -> CompletableFuture.supplyAsync(
+                            () -> sellUntil(ports.get(till % ports.size()), end, itemsPerRequest), threads))
                     .toList();
             return tills.stream()
                     .flatMap(till -> till.join().stream())
@@ -62,12 +77,12 @@ public final class Tills {
     }
 
     public Sale sellOnce(int items) {
-        try (Wire wire = new Wire(port)) {
+        try (Wire wire = new Wire(ports.getFirst())) {
             return send(wire, next(items));
         }
     }
 
-    private List<Sale> sellUntil(long end, int itemsPerRequest) {
+    private List<Sale> sellUntil(int port, long end, int itemsPerRequest) {
         List<Sale> sales = new ArrayList<>();
         try (Wire wire = new Wire(port)) {
             while (System.nanoTime() < end) {
@@ -78,6 +93,7 @@ public final class Tills {
     }
 
     private Sale send(Wire wire, List<String> items) {
+        long sent = System.nanoTime();
         Wire.Answer answer = wire.post(
                 "/api/v1/sales",
                 key,
@@ -87,7 +103,9 @@ public final class Tills {
         if (answer.status() != 202 || !submission.find()) {
             throw new IllegalStateException("a sale was not accepted: " + answer);
         }
-        return new Sale(Long.parseLong(submission.group(1)), items.getFirst(), items.size());
+        long id = Long.parseLong(submission.group(1));
+        listener.accepted(id, sent);
+        return new Sale(id, items.getFirst(), items.size());
     }
 
     private synchronized List<String> next(int count) {
