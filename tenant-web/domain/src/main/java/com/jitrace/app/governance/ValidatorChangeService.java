@@ -24,6 +24,11 @@ public class ValidatorChangeService {
     /** How many blocks a new validator may be behind. */
     private static final long BLOCKS_BEHIND_MAX = 2;
 
+    /** A follower fetches blocks twice a second and reports its height once, so a busy chain is always some blocks ahead of it. */
+    private static final long BLOCKS_BEHIND_BUSY_CHAIN_MAX = 50;
+
+    private static final long BUSY_AGE_MILLIS_MAX = 2_000;
+
     private static final String REMOVAL = "− ";
 
     private final ChainGateway chain;
@@ -64,16 +69,19 @@ public class ValidatorChangeService {
 
     /** Whether the node of this name has caught up. Behind a balancer the operator may be on that node itself. */
     static boolean follows(ChainNetworkStatus network, String name) {
+        boolean busy =
+                network.ageMillis().filter(age -> age <= BUSY_AGE_MILLIS_MAX).isPresent();
+        long behindMax = busy ? BLOCKS_BEHIND_BUSY_CHAIN_MAX : BLOCKS_BEHIND_MAX;
         if (name.equals(network.self())) {
             return network.validators().stream()
                     .filter(ChainNetworkStatus.Validator::heard)
                     .flatMap(validator -> validator.height().stream())
                     .max(Long::compare)
-                    .filter(newest -> network.height() >= newest - BLOCKS_BEHIND_MAX)
+                    .filter(newest -> network.height() >= newest - behindMax)
                     .isPresent();
         }
         return network.followers().stream()
-                .anyMatch(node -> node.name().equals(name) && node.height() >= network.height() - BLOCKS_BEHIND_MAX);
+                .anyMatch(node -> node.name().equals(name) && node.height() >= network.height() - behindMax);
     }
 
     public ProposalService.Outcome remove(String name) {

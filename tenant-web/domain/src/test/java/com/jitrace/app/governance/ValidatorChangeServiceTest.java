@@ -9,6 +9,7 @@ import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.ValidatorView;
 import com.jitrace.chain.checkpoint.VerificationKey;
 import com.jitrace.chain.signing.SecretKey;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ValidatorChangeServiceTest {
@@ -35,6 +36,16 @@ class ValidatorChangeServiceTest {
         assertThat(ValidatorChangeService.follows(FollowerView.of(500, 500, false), "v2"))
                 .isFalse();
         assertThat(ValidatorChangeService.follows(FollowerView.of(500, 500, true), "v3"))
+                .isFalse();
+    }
+
+    @Test
+    void aFewBlocksBehindCountsAsCaughtUpOnlyOnABusyChain() {
+        assertThat(ValidatorChangeService.follows(FollowerView.of(490, 500, true, Optional.of(600L)), "v2"))
+                .isTrue();
+        assertThat(ValidatorChangeService.follows(FollowerView.of(490, 500, true, Optional.of(9_000L)), "v2"))
+                .isFalse();
+        assertThat(ValidatorChangeService.follows(FollowerView.of(400, 500, true, Optional.of(600L)), "v2"))
                 .isFalse();
     }
 

@@ -10,6 +10,11 @@ public final class FollowerView {
     private FollowerView() {}
 
     public static ChainNetworkStatus of(long height, long validatorHeight, boolean heard) {
+        return of(height, validatorHeight, heard, Optional.empty());
+    }
+
+    /** @param ageMillis of its last block */
+    public static ChainNetworkStatus of(long height, long validatorHeight, boolean heard, Optional<Long> ageMillis) {
         ChainNetworkStatus.Validator first = new ChainNetworkStatus.Validator(
                 "v1",
                 "",
@@ -25,7 +30,7 @@ public final class FollowerView {
                 height,
                 height,
                 Optional.empty(),
-                Optional.empty(),
+                ageMillis,
                 Optional.empty(),
                 Optional.empty(),
                 "v2",
