@@ -55,7 +55,7 @@ class WebNodeAlertTask implements BackgroundWorker {
     public void stop() {
         stopping = true;
         try {
-            write(() -> webNodeAlertRepository.stopped(node));
+            databases.inControlWithoutTransaction(() -> webNodeAlertRepository.stopped(node));
         } catch (RuntimeException e) {
             LOG.log(
                     Level.WARNING,
