@@ -108,6 +108,7 @@ final class BatteryCellsWalk {
         maker.settle();
         assertThat(go(desk, "aside").shown("cells-aside").page().locator("[data-live=holds]"))
                 .containsText("批次 " + lot(FAILING_LOT) + " · " + CELL);
+        assertThat(desk.page().getByTestId("held-label")).hasCount(0);
     }
 
     private static void measure(Page page, int lot, int measured, String voltage) {
@@ -199,6 +200,7 @@ final class BatteryCellsWalk {
                         .getByTestId("notice-claim")
                         .innerText())
                 .contains("宁海电芯", "焊头磨损");
+        assertThat(desk.page().getByTestId("quality-parts")).hasCount(0);
         assertThat(desk.page()
                         .waitForDownload(() -> desk.page().getByTestId("eightd").click())
                         .suggestedFilename())

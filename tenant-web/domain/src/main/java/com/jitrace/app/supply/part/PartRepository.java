@@ -121,6 +121,14 @@ public class PartRepository {
                   AND NOT EXISTS (SELECT 1 FROM outbox o WHERE o.id IN (r.outbox_id, own.outbox_id) AND o.state = 'REFUSED')""", ref, index).list(session, LotRange.class);
     }
 
+    /** The boxes of the batch of a supplier's sheet, in the order of its rows. */
+    public List<PartsBoxLabel> sheetBoxes(String ref) {
+        return Sql.of("""
+                SELECT l.sscc AS number, r.ref, r.first_index AS first, r.last_index AS last, r.last_index - r.first_index + 1 AS count
+                FROM part_record r JOIN unit_label l ON l.unit_id = LEFT(r.commitment, ?)
+                WHERE r.ref = ? AND r.last_index > r.first_index ORDER BY r.first_index""", PartsBoxLabel.UNIT_ID_DIGITS, ref).list(session, PartsBoxLabel.class);
+    }
+
     /** Whether parts of these part numbers that have serials of their own are recorded with this lot or heat. */
     public boolean isLotOfPieces(String number, Collection<String> products) {
         return Sql.of(

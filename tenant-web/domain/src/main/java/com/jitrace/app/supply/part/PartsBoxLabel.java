@@ -12,6 +12,8 @@ import java.util.Optional;
  * @param first index of the first part
  */
 public record PartsBoxLabel(String number, String ref, int first, int last, int count) {
+    /** The id on the chain of a sheet's box is the beginning of its record's commitment. */
+    public static final int UNIT_ID_DIGITS = 32;
     /** Several lots are only printed as text, because no GS1 symbol holds the blank between them. */
     LogisticUnit holding(String gtin, String part, List<String> lots) {
         PrintedLot lot = new PrintedLot(String.join(", ", lots), Optional.empty(), Optional.empty());

@@ -2,6 +2,7 @@ package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.supply.part.PartRepository;
+import com.jitrace.app.supply.part.PartsBoxLabel;
 import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.sync.readmodel.UnitRepository;
@@ -27,7 +28,6 @@ import java.util.stream.IntStream;
  */
 @Dependent
 class SupplierSheetBoxes {
-    static final int UNIT_ID_DIGITS = 32;
 
     private final UnitLabelRepository unitLabelRepository;
     private final UnitRepository unitRepository;
@@ -43,7 +43,7 @@ class SupplierSheetBoxes {
 
     /** The id on the chain of a record's box. Nobody can take it first, because the commitment is salted. */
     static String unitOf(StoredPartRecord record) {
-        return record.commitment().substring(0, UNIT_ID_DIGITS);
+        return record.commitment().substring(0, PartsBoxLabel.UNIT_ID_DIGITS);
     }
 
     /** Those of a sheet's records that get a box, in the order of its rows. Parts that are traced by piece need a label each. */

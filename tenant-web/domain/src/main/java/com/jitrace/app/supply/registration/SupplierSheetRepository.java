@@ -1,7 +1,6 @@
 package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.supply.part.PartsBoxLabel;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -49,14 +48,6 @@ public class SupplierSheetRepository {
                         rowsMax,
                         offset)
                 .list(session, SupplierSheet.class);
-    }
-
-    /** The boxes of a sheet's batch, in the order of its rows. */
-    List<PartsBoxLabel> boxes(String ref) {
-        return Sql.of("""
-                SELECT l.sscc AS number, r.ref, r.first_index AS first, r.last_index AS last, r.last_index - r.first_index + 1 AS count
-                FROM part_record r JOIN unit_label l ON l.unit_id = LEFT(r.commitment, ?)
-                WHERE r.ref = ? AND r.last_index > r.first_index ORDER BY r.first_index""", SupplierSheetBoxes.UNIT_ID_DIGITS, ref).list(session, PartsBoxLabel.class);
     }
 
     /** Locks the sheet; false if the batch has none, or its parts are sent already. */

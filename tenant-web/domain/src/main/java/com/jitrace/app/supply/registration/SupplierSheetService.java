@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.PartLabel;
 import com.jitrace.app.supply.part.PartLabelPrinter;
+import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.registration.SupplierSheetService.ListedSheet;
 import com.jitrace.app.supply.registration.SupplierSheetService.SheetState;
 import com.jitrace.app.sync.outbox.OutboxRepository;
@@ -47,6 +48,7 @@ public class SupplierSheetService {
     private final OutboxRepository outboxRepository;
     private final SupplierSheetRepository sheets;
     private final PartLabelPrinter printer;
+    private final PartRepository partRepository;
 
     @Inject
     SupplierSheetService(
@@ -55,7 +57,9 @@ public class SupplierSheetService {
             PartnershipRepository partnershipRepository,
             OutboxRepository outboxRepository,
             SupplierSheetRepository sheets,
-            PartLabelPrinter printer) {
+            PartLabelPrinter printer,
+            PartRepository partRepository) {
+        this.partRepository = partRepository;
         this.productRepository = productRepository;
         this.partnershipRepository = partnershipRepository;
         this.outboxRepository = outboxRepository;
@@ -81,7 +85,7 @@ public class SupplierSheetService {
                         first,
                         listed.part(),
                         listed.supplier(),
-                        unitOfWork.inTransaction(() -> sheets.boxes(ref))));
+                        unitOfWork.inTransaction(() -> partRepository.sheetBoxes(ref))));
     }
 
     private ListedSheet listed(SupplierSheet sheet) {
@@ -96,7 +100,7 @@ public class SupplierSheetService {
                 productRepository.find(sheet.productId()).map(Product::name).orElse(""),
                 state,
                 sheet.pieces()
-                        - sheets.boxes(sheet.ref()).stream()
+                        - partRepository.sheetBoxes(sheet.ref()).stream()
                                 .mapToInt(box -> box.count() - 1)
                                 .sum());
     }

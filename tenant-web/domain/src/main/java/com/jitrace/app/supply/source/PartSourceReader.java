@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ItemCodeAccessService;
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -64,6 +65,15 @@ public class PartSourceReader {
     public List<PartSource> read(String ref, ItemStateRun.Span items) {
         SignedInUser who = unitOfWork.user();
         return READERS.stream().anyMatch(who::has) ? read(who.organisation(), ref, items) : List.of();
+    }
+
+    /** These items without the pieces that came in the boxes of suppliers' sheets, which have no labels of their own. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
+    public ItemSet withLabels(ItemSet items) {
+        return items.without(ItemSet.of(unitOfWork.readOnly(() -> items.refs().stream()
+                .flatMap(ref -> partRepository.sheetBoxes(ref).stream())
+                .map(box -> new ItemSet.Stretch(box.ref(), new ItemStateRun.Span(box.first(), box.last())))
+                .toList())));
     }
 
     /** The source of a manufacturer's part, with its short label. The caller decides what of it the reader may know. */

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Lists the held parts one by one, so that a storekeeper finds them by their labels. */
+/** Lists the held parts one by one, so that a storekeeper finds them by their labels. Pieces without labels are left out; their hold names their lot. */
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
 public class HeldPartService {
@@ -67,7 +67,7 @@ public class HeldPartService {
 
     /** The query's text may be whatever starts a trace: a label, a serial number or a lot. */
     public ListRows<HeldPart> page(ListQuery query) {
-        ItemSet held = unitOfWork.inTransaction(this::held);
+        ItemSet held = sources.withLabels(unitOfWork.inTransaction(this::held));
         ItemSet wanted = query.text().isBlank()
                 ? held
                 : starts.find(unitOfWork.user().organisation(), query.text())

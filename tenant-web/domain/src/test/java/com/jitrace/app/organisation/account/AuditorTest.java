@@ -71,6 +71,7 @@ class AuditorTest {
                         "findLotName",
                         "findStoppedLot",
                         "withClosed",
+                        "withLabels",
                         "listLotsInside",
                         "listAssignments",
                         "print",

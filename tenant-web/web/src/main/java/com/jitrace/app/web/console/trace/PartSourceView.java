@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.trace;
 
+import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.source.PartSourceReader;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -47,21 +48,26 @@ public class PartSourceView {
                 .orElseGet(() -> consolePageContext.items(items));
     }
 
-    /** The first supplied parts among these items. */
+    /** The first supplied parts with labels among these items. */
     public List<PartSource> among(List<String> items) {
         return byList.computeIfAbsent(items, this::read);
     }
 
     private List<PartSource> read(List<String> items) {
         List<PartSource> parts = new ArrayList<>();
-        items.stream()
+        ItemSet named = ItemSet.of(items.stream()
                 .flatMap(name -> ItemNumberRange.read(name).stream())
+                .map(some -> new ItemSet.Stretch(some.ref(), new ItemStateRun.Span(some.first(), some.last())))
+                .toList());
+        reader.withLabels(named).stretches().stream()
                 .takeWhile(any -> parts.size() < PARTS_SHOWN_MAX)
                 .forEach(some -> parts.addAll(reader.read(
                         some.ref(),
                         new ItemStateRun.Span(
-                                some.first(),
-                                Math.min(some.last(), some.first() + PARTS_SHOWN_MAX - parts.size() - 1)))));
+                                some.span().first(),
+                                Math.min(
+                                        some.span().last(),
+                                        some.span().first() + PARTS_SHOWN_MAX - parts.size() - 1)))));
         return parts;
     }
 
