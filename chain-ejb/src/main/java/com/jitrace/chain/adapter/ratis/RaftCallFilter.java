@@ -2,17 +2,13 @@ package com.jitrace.chain.adapter.ratis;
 
 import com.jitrace.chain.tls.MutualTls;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSession;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
@@ -26,12 +22,7 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
  * the calls of Raft's clients and administrators: with them any node could propose a block in the leader's name, or change the group.
  */
 final class RaftCallFilter implements ServerInterceptor {
-    /** Longer than an election takes if enough members have a log. */
-    private static final long EMPTY_LOG_COUNTS_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
-
     private final Optional<MutualTls> tls;
-
-    private OptionalLong firstVoteWithoutLogAt = OptionalLong.empty();
     private volatile Set<String> shunned = Set.of();
 
     RaftCallFilter(Optional<MutualTls> tls) {
@@ -46,14 +37,7 @@ final class RaftCallFilter implements ServerInterceptor {
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         Optional<SSLSession> session = Optional.ofNullable(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
-        ServerCall<Q, A> answering = new SimpleForwardingServerCall<>(call) {
-            @Override
-            @SuppressWarnings("unchecked") // a vote is replaced by a vote
-            public void sendMessage(A reply) {
-                super.sendMessage(reply instanceof RequestVoteReplyProto vote ? (A) countable(vote) : reply);
-            }
-        };
-        return new SimpleForwardingServerCallListener<>(next.startCall(answering, headers)) {
+        return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
             private boolean refused;
 
             @Override
@@ -79,23 +63,6 @@ final class RaftCallFilter implements ServerInterceptor {
                 }
             }
         };
-    }
-
-    /**
-     * Ratis ignores the vote of a member with an empty log, which may have lost entries. If the majority needs that member, no leader is ever
-     * elected, and so the log stays empty. Final blocks do not depend on that log, so after a while the vote goes out without the optional field
-     * for the last entry, and counts as in plain Raft.
-     */
-    private synchronized RequestVoteReplyProto countable(RequestVoteReplyProto vote) {
-        if (vote.getLastEntry().getTerm() > 0) {
-            return vote;
-        }
-        long now = System.nanoTime();
-        long since = firstVoteWithoutLogAt.orElse(now);
-        firstVoteWithoutLogAt = OptionalLong.of(since);
-        return now - since < EMPTY_LOG_COUNTS_AFTER_NANOS
-                ? vote
-                : vote.toBuilder().clearLastEntry().build();
     }
 
     private boolean admits(String name, Optional<SSLSession> session) {

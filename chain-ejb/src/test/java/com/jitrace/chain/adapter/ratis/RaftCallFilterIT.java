@@ -3,7 +3,6 @@ package com.jitrace.chain.adapter.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import org.apache.ratis.proto.RaftProtos.GroupListRequestProto;
@@ -27,22 +26,6 @@ class RaftCallFilterIT {
             three.until("another one leads", () -> three.leader() != first);
             three.order("after");
             assertThat(three.upTo("after", name)).startsWith("before");
-        }
-    }
-
-    @Test
-    void aMajorityElectsALeaderThoughOneOfItHasAnEmptyLog(@TempDir Path home) throws Exception {
-        try (ThreeServers three = new ThreeServers(home)) {
-            three.order("before");
-            three.upTo("before", "v1");
-            three.stop("v2");
-            three.stop("v3");
-            Files.move(home.resolve("v2"), home.resolve("aside"));
-            three.until("nobody leads", () -> !three.one("v1").leads());
-            three.start("v2");
-
-            three.order("after");
-            assertThat(three.upTo("after", "v2")).startsWith("before");
         }
     }
 
