@@ -122,20 +122,18 @@ class MembersIT {
 
     /** Raft needs both for an election, and the second is no founder of its group. */
     @Test
-    void eitherOfTwoValidatorsComesBackAfterRaftsFolderWasMovedAside() throws Exception {
+    void twoValidatorsComeBackAfterTheirRaftFoldersWereMovedAside() throws Exception {
         try (Four four = new Four(folder, 1, 200)) {
             Four.Member second = four.join(folder.resolve("v2"));
             four.startAll();
             four.nextFinal();
             new Electorate(four).add(second, second.joined.orElseThrow().vkey());
-            for (Four.Member damaged : four.members) {
-                four.nextFinal();
-                for (Four.Member member : four.members) {
-                    member.stop();
-                }
-                Files.move(damaged.home.resolve("chain/ratis"), damaged.home.resolve("aside"));
-                four.startAll();
+            four.nextFinal();
+            for (Four.Member member : four.members) {
+                member.stop();
+                Files.move(member.home.resolve("chain/ratis"), member.home.resolve("aside"));
             }
+            four.startAll();
             four.nextFinal();
             four.endLevel();
             four.stopAndCheck();

@@ -192,7 +192,8 @@ public final class RatisOrdering implements BlockOrdering {
         return settings.folder().toFile().getUsableSpace() < RaftServerFactory.START_BYTES_MIN
                 ? "The disk is full: free some space on it, then start the node again"
                 : "Stop the node, move that folder aside and start again: "
-                        + "what is final stays, what was ordered comes from the other validators";
+                        + "what is final stays, what was ordered comes from the other validators. "
+                        + "In a network of two validators, do so on both before you start either";
     }
 
     /**
