@@ -5,8 +5,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Says for whom this thread works, so that {@link MemoryWorkSlots} can keep each owner to its share. */
 public final class SlotOwner {
-    /** All visitors, and the installation's own work. Together they have one share. */
+    /** The installation's own work, such as sending to the chain. */
     public static final String NOBODY = "";
+
+    /** All who are not signed in. Together they have one share. */
+    public static final String VISITORS = "visitors";
 
     private static final ThreadLocal<@Nullable String> CURRENT = new ThreadLocal<>();
 

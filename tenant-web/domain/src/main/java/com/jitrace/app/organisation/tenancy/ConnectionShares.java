@@ -7,8 +7,8 @@ import java.sql.Connection;
 import java.util.IdentityHashMap;
 
 /**
- * Keeps the requests and background work of one organisation from taking all 48 connections to a database server. Scans, the outbox and the
- * projection work for no {@link SlotOwner}, so they need no slot, and get the connections that the slots leave.
+ * Keeps the requests and background work of one organisation, or the visitors' scans, from taking all 48 connections to a database server. The
+ * outbox and the projection work for no {@link SlotOwner}, so they need no slot, and get the connections that the slots leave.
  */
 final class ConnectionShares {
     static final int SHARE = 40;
@@ -54,7 +54,7 @@ final class ConnectionShares {
         try {
             return slots.take();
         } catch (NoFreeSlotException e) {
-            throw new NoConnectionException("organisation " + SlotOwner.current() + " got no connection in time", e);
+            throw new NoConnectionException(SlotOwner.current() + " got no connection in time", e);
         }
     }
 

@@ -12,7 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConnectionSharesTest {
     private static final String CONTROL = DatabasePlacement.CONTROL.tenant();
@@ -22,20 +23,21 @@ class ConnectionSharesTest {
             getClass().getClassLoader(), new Class<?>[] {DataSource.class}, (proxy, method, arguments) -> connection());
     private final TenantConnectionProvider provider = new TenantConnectionProvider(server -> pool);
 
-    @Test
-    void anOrganisationWaitsAtItsShareWhileOthersAndItsOwnSecondConnectionsDoNot() throws Exception {
-        List<Connection> open = new ArrayList<>(List.of(borrow("busy")));
+    @ParameterizedTest
+    @ValueSource(strings = {"busy", SlotOwner.VISITORS})
+    void anOwnerWaitsAtItsShareWhileOthersAndItsOwnSecondConnectionsDoNot(String busy) throws Exception {
+        List<Connection> open = new ArrayList<>(List.of(borrow(busy)));
         while (open.size() < ConnectionShares.SHARE) {
-            open.add(onAnotherThread("busy").get());
+            open.add(onAnotherThread(busy).get());
         }
-        FutureTask<Connection> further = onAnotherThread("busy");
+        FutureTask<Connection> further = onAnotherThread(busy);
         while (slots().waiting() == 0 && !further.isDone()) {
             Thread.onSpinWait();
         }
 
         open.add(onAnotherThread("other").get());
         open.add(onAnotherThread(SlotOwner.NOBODY).get());
-        open.add(borrow("busy"));
+        open.add(borrow(busy));
         boolean waited = !further.isDone();
         for (Connection connection : open) {
             provider.releaseConnection(CONTROL, connection);

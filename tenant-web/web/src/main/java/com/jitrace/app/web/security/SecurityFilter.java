@@ -181,7 +181,7 @@ public class SecurityFilter implements Filter {
         Optional<SignedInUser> who = request.getUserPrincipal() == null ? Optional.empty() : currentUser.who();
         who.filter(user -> !user.has(Role.OPERATOR))
                 .ifPresent(user -> ProcessorTurns.OF_NODE.noteRequest(user.organisationId()));
-        return SlotOwner.enter(who.map(SignedInUser::organisationId).orElse(SlotOwner.NOBODY));
+        return SlotOwner.enter(who.map(SignedInUser::organisationId).orElse(SlotOwner.VISITORS));
     }
 
     /** One nonce for each answer, also when the container dispatches the request through this filter again. */
