@@ -8,7 +8,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 
-/** Keeps all slots of the visitors' share taken until it is closed, as requests do that work in them. */
+/** Keeps the share of work without an owner taken until it is closed, as requests do that work in these slots. */
 public final class FullSlots implements AutoCloseable {
     private static final Duration LOOK = Duration.ofMillis(2);
 

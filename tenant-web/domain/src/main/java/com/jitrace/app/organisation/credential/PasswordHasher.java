@@ -19,8 +19,8 @@ public final class PasswordHasher {
     /** How long a person who signs in waits while others do so. */
     private static final long WAIT_MILLIS_MAX = 5_000;
 
-    /** Everything that computes a hash works in one of these. */
-    public static final MemoryWorkSlots SLOTS = new MemoryWorkSlots("passwords", AT_ONCE_MAX, WAIT_MILLIS_MAX);
+    /** Everything that computes a hash works in one of these. One of them is the spare slot. */
+    public static final MemoryWorkSlots SLOTS = new MemoryWorkSlots("passwords", AT_ONCE_MAX - 1, WAIT_MILLIS_MAX);
 
     private static final int MEMORY_KIB = 19 * 1024;
     private static final int PASSES = 2;
