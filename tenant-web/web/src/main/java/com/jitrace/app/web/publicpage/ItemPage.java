@@ -216,6 +216,10 @@ public final class ItemPage {
             String domain = verdict.domain().isEmpty() ? "" : " · " + verdict.domain();
             facts.add(new Fact(text.say("fact.brand"), verdict.brand() + domain));
         }
+        if (verdict.label().asReleased().isPresent()) {
+            // The brand's later changes follow these facts, so a new name never stands there alone.
+            facts.add(new Fact(text.say("fact.product"), title()));
+        }
         asked.address().gtin().ifPresent(gtin -> facts.add(new Fact(text.say("fact.gtin"), gtin)));
         facts.add(new Fact(text.say("fact.code"), verdict.serial().isEmpty() ? verdict.code() : verdict.serial()));
         return facts;

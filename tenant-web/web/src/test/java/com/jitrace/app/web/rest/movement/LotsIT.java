@@ -99,6 +99,7 @@ class LotsIT {
         assertThat(milk.verdict(0).getJsonObject("productAsReleased").getString("name"))
                 .isEqualTo("Milk");
         assertThat(ShownItems.page(milk, 0).title()).contains("Milk");
+        assertThat(ShownItems.page(milk, 0).facts()).contains(new ItemPage.Fact("Product", "Milk"));
         assertThat(ShownItems.page(milk, 0).detailsSection().corrections())
                 .map(ItemPage.Fact::value)
                 .containsExactly("Oat drink");
