@@ -11,9 +11,9 @@
  * only that partner's unsold items and only checks with a place are counted.
  *
  * <p>The channel map reads {@code channel_sum}, which changes in the transaction of each check. Change sightings only
- * through {@code CheckRows} or {@code Sightings}, which keep it in step. A chore makes the sums again if the version
- * of {@code check_day} has risen without them, as after an upgrade or a change by hand. Until then, and for a filter
- * or the whole ranking of partners, the map counts the sightings.
+ * through the repositories of {@code consumer.scananalysis}, which keep it in step. {@code ChannelMapBackfillTask} makes
+ * the sums again if the version of {@code check_day} has risen without them, as after an upgrade or a change by hand.
+ * Until then, and for a filter or the whole ranking of partners, the map counts the sightings.
  */
 @NullMarked
 package com.jitrace.app.channel.flow;

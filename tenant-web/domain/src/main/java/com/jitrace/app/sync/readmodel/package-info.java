@@ -13,8 +13,9 @@
  *       Adjacent runs are merged. Issuing ten million codes or shipping a pallet takes one row. {@code rm_event} has
  *       one row per entry and run.
  *   <li><strong>Sold items</strong>: stock and what was sold from it share a row of up to 64 items, in which bits mark
- *       the sold ones ({@code StoredItemRun}). A sale then changes one row and no index. Read runs with {@code RunRows};
- *       own SQL on {@code status} or {@code unit} must leave out the items that {@code sold_bits} marks.
+ *       the sold ones ({@code StoredItemRun}). A sale then changes one row and no index. Read runs with
+ *       {@code ItemRunRepository}; own SQL on {@code status} or {@code unit} must leave out the items that
+ *       {@code sold_bits} marks.
  *   <li><strong>Visibility</strong>: an organisation's read model has only what it recorded, was sent or held, and
  *       everything about its own codes. An item's status is "unknown" until an entry about the item concerns the
  *       organisation.
