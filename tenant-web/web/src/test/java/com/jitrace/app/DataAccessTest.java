@@ -9,6 +9,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethodCall;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.LockModeType;
 import java.io.IOException;
@@ -49,6 +50,23 @@ class DataAccessTest {
                 .collect(Collectors.toCollection(TreeSet::new));
 
         assertThat(users).as("move their queries to a …Repository or …Queries").isEmpty();
+    }
+
+    @Test
+    void queryClassesOnlyRead() {
+        noClasses()
+                .that(DescribedPredicate.describe("are query classes", (JavaClass type) -> outermostName(type).endsWith("Queries")))
+                .should()
+                .callMethodWhere(DescribedPredicate.describe("writes rows", DataAccessTest::writesRows))
+                .because("a class that changes a table is its repository")
+                .check(BUILT);
+    }
+
+    private static boolean writesRows(JavaMethodCall call) {
+        return call.getTargetOwner().isEquivalentTo(Sql.class)
+                ? call.getName().matches("insert.*|update|delete|execute")
+                : call.getTargetOwner().isAssignableTo(SharedSessionContract.class)
+                        && call.getName().matches("persist|merge|remove|create(Native)?MutationQuery");
     }
 
     /** Loops over many columns compute their index. {@link Sql} itself reads results of one or two columns, whatever their names. */

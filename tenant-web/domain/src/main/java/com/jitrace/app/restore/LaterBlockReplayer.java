@@ -8,9 +8,9 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.StartRefusedException;
-import com.jitrace.app.sync.outbox.OutboxRestoreQueries;
-import com.jitrace.app.sync.outbox.OutboxRestoreQueries.Certified;
-import com.jitrace.app.sync.outbox.OutboxRestoreQueries.OpenDecision;
+import com.jitrace.app.sync.outbox.OutboxRestoreRepository;
+import com.jitrace.app.sync.outbox.OutboxRestoreRepository.Certified;
+import com.jitrace.app.sync.outbox.OutboxRestoreRepository.OpenDecision;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.chain.entry.IssueCodesStatement;
 import com.jitrace.chain.entry.LotStatement;
@@ -41,7 +41,7 @@ class LaterBlockReplayer {
     private final OrganisationDirectory organisationDirectory;
     private final CatalogueRestorer catalogueRestorer;
     private final CodeIssueJob codeIssueJob;
-    private final OutboxRestoreQueries outboxRestoreQueries;
+    private final OutboxRestoreRepository outboxRestoreRepository;
 
     @Inject
     LaterBlockReplayer(
@@ -51,14 +51,14 @@ class LaterBlockReplayer {
             OrganisationDirectory organisationDirectory,
             CatalogueRestorer catalogueRestorer,
             CodeIssueJob codeIssueJob,
-            OutboxRestoreQueries outboxRestoreQueries) {
+            OutboxRestoreRepository outboxRestoreRepository) {
         this.databases = databases;
         this.chain = chain;
         this.projector = projector;
         this.organisationDirectory = organisationDirectory;
         this.catalogueRestorer = catalogueRestorer;
         this.codeIssueJob = codeIssueJob;
-        this.outboxRestoreQueries = outboxRestoreQueries;
+        this.outboxRestoreRepository = outboxRestoreRepository;
     }
 
     /** A node that has joined its network again fetches the blocks first. */
@@ -136,11 +136,11 @@ class LaterBlockReplayer {
 
         private void finishDecisions(OrganisationId organisation, Certified certified) {
             List<OpenDecision> before =
-                    open.computeIfAbsent(organisation, first -> databases.readOnly(first, outboxRestoreQueries::open));
+                    open.computeIfAbsent(organisation, first -> databases.readOnly(first, outboxRestoreRepository::open));
             if (!before.isEmpty()) {
                 open.put(
                         organisation,
-                        databases.inTransaction(organisation, () -> outboxRestoreQueries.finish(before, certified)));
+                        databases.inTransaction(organisation, () -> outboxRestoreRepository.finish(before, certified)));
             }
         }
     }

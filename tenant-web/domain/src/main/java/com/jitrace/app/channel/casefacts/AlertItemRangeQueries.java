@@ -63,7 +63,7 @@ class AlertItemRangeQueries {
             case HELD_GOODS_SOLD -> HeldGoodsSaleQueries.ofHold(finding.subject());
             case STOPPED_GOODS_SOLD ->
                 StoppedSaleRepository.itemsOf(finding.subject().split(" ", 2)[0], goods.ref());
-            case TEST_PURCHASE, SHOP_VISIT -> SellerVisitItemQueries.of(alert);
+            case TEST_PURCHASE, SHOP_VISIT -> SellerVisitItemRepository.of(alert);
             case MISSING_GOODS_CHECKED -> sighted(CheckConcern.MISSING, ofLot(finding));
             case ENDED_PARTNER -> sighted(CheckConcern.ENDED_PARTNER, ofLot(finding));
             case UNRELEASED_GOODS_CHECKED -> sighted(CheckConcern.NOT_RELEASED, Sql.of("ref = ?", goods.ref()));

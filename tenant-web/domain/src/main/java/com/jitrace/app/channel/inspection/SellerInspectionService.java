@@ -5,7 +5,7 @@ import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRecorder;
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.alert.AlertStrength;
-import com.jitrace.app.channel.casefacts.SellerVisitItemQueries;
+import com.jitrace.app.channel.casefacts.SellerVisitItemRepository;
 import com.jitrace.app.channel.casework.AlertCaseActionKind;
 import com.jitrace.app.channel.casework.CaseTimelineEntry;
 import com.jitrace.app.channel.casework.CaseTimelineRepository;
@@ -56,7 +56,7 @@ public class SellerInspectionService {
     private final OnlineSellerMatcher onlineSellerMatcher;
     private final AlertRecorder alertRecorder;
     private final AlertRepository alertRepository;
-    private final SellerVisitItemQueries sellerVisitItemQueries;
+    private final SellerVisitItemRepository sellerVisitItemRepository;
     private final CaseTimelineRepository caseTimelineRepository;
     private final DealerAssignments dealerAssignments;
 
@@ -69,7 +69,7 @@ public class SellerInspectionService {
             OnlineSellerMatcher onlineSellerMatcher,
             AlertRecorder alertRecorder,
             AlertRepository alertRepository,
-            SellerVisitItemQueries sellerVisitItemQueries,
+            SellerVisitItemRepository sellerVisitItemRepository,
             CaseTimelineRepository caseTimelineRepository,
             DealerAssignments dealerAssignments) {
         this.unitOfWork = unitOfWork;
@@ -79,7 +79,7 @@ public class SellerInspectionService {
         this.onlineSellerMatcher = onlineSellerMatcher;
         this.alertRecorder = alertRecorder;
         this.alertRepository = alertRepository;
-        this.sellerVisitItemQueries = sellerVisitItemQueries;
+        this.sellerVisitItemRepository = sellerVisitItemRepository;
         this.caseTimelineRepository = caseTimelineRepository;
         this.dealerAssignments = dealerAssignments;
     }
@@ -93,7 +93,7 @@ public class SellerInspectionService {
         InspectedItem gravest =
                 all.stream().filter(InspectedItem::isSuspect).findFirst().orElse(all.getFirst());
         InspectedItem found = gravest.withLine(
-                gravest.item().map(item -> unitOfWork.inTransaction(() -> sellerVisitItemQueries.line(item))));
+                gravest.item().map(item -> unitOfWork.inTransaction(() -> sellerVisitItemRepository.line(item))));
         SignedInUser who = unitOfWork.user();
         return who.has(Role.SALESPERSON) ? found.forSalesperson(dealerAssignments.dealersOf(who)) : found;
     }
@@ -167,7 +167,7 @@ public class SellerInspectionService {
             } else {
                 alertRepository.assign(id, unitOfWork.user().accountId(), unitOfWork.now());
             }
-            sellerVisitItemQueries.add(id, items(shelf.values().stream()));
+            sellerVisitItemRepository.add(id, items(shelf.values().stream()));
             items(shelf.values().stream().filter(one -> visit.bought() || one.isSuspect()))
                     .forEach(item -> alertRepository.addCode(id, item.ref(), item.index()));
             if (!visit.words().isEmpty()) {

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.delivery.MissingGoodsQueries;
 import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
-import com.jitrace.app.goods.supplied.SupplyLinkQueries;
+import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.util.List;
 
@@ -30,10 +30,10 @@ record CodeBatchDataPresenceFlags(
         return anyMarked ? goodsMarkRepository.of(item.ref(), item.index(), item.productId()) : GoodsMarkKind.NONE;
     }
 
-    boolean isSupplied(SupplyLinkQueries supplyLinkQueries, IssuedItem item, ItemState state) {
+    boolean isSupplied(SupplyLinkRepository supplyLinkRepository, IssuedItem item, ItemState state) {
         return anySupplied
                 && state.status().equals(ItemState.SOLD)
-                && supplyLinkQueries.standInOf(item.ref(), item.index()).isPresent();
+                && supplyLinkRepository.standInOf(item.ref(), item.index()).isPresent();
     }
 
     List<String> homes() {

@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.consumer.unsealing.SealStatus;
 import com.jitrace.app.geo.TimeZones;
-import com.jitrace.app.goods.arrival.DeliveryConfirmationQueries;
+import com.jitrace.app.goods.arrival.DeliveryConfirmationRepository;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductRepository;
@@ -13,7 +13,7 @@ import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.movement.rule.UnfinishedGoods;
 import com.jitrace.app.goods.outcome.MovementRefusalReason;
-import com.jitrace.app.goods.supplied.SupplyLinkQueries;
+import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.governance.territory.PartnerTerritory;
 import com.jitrace.app.governance.territory.TerritoryQueries;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -46,14 +46,14 @@ class ItemFactsReader {
     private final ReadModelQueries readModelQueries;
     private final LicenceAndAuthorisationCache licenceAndAuthorisationCache;
     private final TerritoryQueries territoryQueries;
-    private final DeliveryConfirmationQueries confirmations;
+    private final DeliveryConfirmationRepository confirmations;
     private final ItemHistoryReader history;
     private final RecordFreshnessReader recordFreshnessReader;
     private final VerdictFactQueries verdictFactQueries;
     private final ProductRepository productRepository;
     private final MissingGoodsQueries missingGoodsQueries;
     private final GoodsMarkRepository goodsMarkRepository;
-    private final SupplyLinkQueries supplyLinkQueries;
+    private final SupplyLinkRepository supplyLinkRepository;
     private final PublicPartQueries publicPartQueries;
     private final StoppedGoodsFinder stoppedGoodsFinder;
     private final SupplierLotRepository supplierLotRepository;
@@ -65,14 +65,14 @@ class ItemFactsReader {
             ReadModelQueries readModelQueries,
             LicenceAndAuthorisationCache licenceAndAuthorisationCache,
             TerritoryQueries territoryQueries,
-            DeliveryConfirmationQueries confirmations,
+            DeliveryConfirmationRepository confirmations,
             ItemHistoryReader history,
             RecordFreshnessReader recordFreshnessReader,
             VerdictFactQueries verdictFactQueries,
             ProductRepository productRepository,
             MissingGoodsQueries missingGoodsQueries,
             GoodsMarkRepository goodsMarkRepository,
-            SupplyLinkQueries supplyLinkQueries,
+            SupplyLinkRepository supplyLinkRepository,
             PublicPartQueries publicPartQueries,
             StoppedGoodsFinder stoppedGoodsFinder,
             SupplierLotRepository supplierLotRepository,
@@ -91,7 +91,7 @@ class ItemFactsReader {
         this.productRepository = productRepository;
         this.missingGoodsQueries = missingGoodsQueries;
         this.goodsMarkRepository = goodsMarkRepository;
-        this.supplyLinkQueries = supplyLinkQueries;
+        this.supplyLinkRepository = supplyLinkRepository;
         this.publicPartQueries = publicPartQueries;
     }
 
@@ -153,7 +153,7 @@ class ItemFactsReader {
                 history.checks(item, now),
                 verdictFactQueries.isDoubted(flags, item),
                 whole.name(),
-                flags.isSupplied(supplyLinkQueries, item, state),
+                flags.isSupplied(supplyLinkRepository, item, state),
                 new ExpectedLabelContent(
                         lot.days().or(daysOfSuppliersLot(item)),
                         asReleased(product, journey),

@@ -12,7 +12,7 @@ import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
-import com.jitrace.app.goods.supplied.SupplyLinkQueries;
+import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.document.CommitmentFactory;
 import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
@@ -44,7 +44,7 @@ class SharedVerdictFactsReader {
                             BrandPresentationService.SETTINGS_TABLE,
                             DeliveryStateQueries.CONFIRMATIONS),
                     GoodsMarkRepository.TABLES,
-                    SupplyLinkQueries.TABLES,
+                    SupplyLinkRepository.TABLES,
                     AlertRepository.TABLES)
             .flatMap(List::stream)
             .toArray(String[]::new));

@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedBatch;
-import com.jitrace.app.goods.supplied.SupplyLinkQueries;
+import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -14,18 +14,18 @@ class SuppliedPartRecallFinder {
     private final Databases databases;
     private final CodeLookup codeLookup;
     private final ReadModelQueries readModelQueries;
-    private final SupplyLinkQueries supplyLinkQueries;
+    private final SupplyLinkRepository supplyLinkRepository;
 
     @Inject
     SuppliedPartRecallFinder(
             Databases databases,
             CodeLookup codeLookup,
             ReadModelQueries readModelQueries,
-            SupplyLinkQueries supplyLinkQueries) {
+            SupplyLinkRepository supplyLinkRepository) {
         this.databases = databases;
         this.codeLookup = codeLookup;
         this.readModelQueries = readModelQueries;
-        this.supplyLinkQueries = supplyLinkQueries;
+        this.supplyLinkRepository = supplyLinkRepository;
     }
 
     /** The state stays, because the item's proof has only its own entries. Call it outside transactions. */
@@ -44,7 +44,7 @@ class SuppliedPartRecallFinder {
     /** A customer may have supplied it to the next. */
     private boolean isRecalledByCustomer(IssuedBatch batch, int index) {
         return databases
-                .readOnly(batch.brand(), () -> supplyLinkQueries.standInOf(batch.ref(), index))
+                .readOnly(batch.brand(), () -> supplyLinkRepository.standInOf(batch.ref(), index))
                 .flatMap(standIn -> codeLookup
                         .findBatch(standIn.batch())
                         .filter(theirs ->

@@ -2,12 +2,12 @@ package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.geo.AreaHierarchy;
-import com.jitrace.app.goods.arrival.DeliveryConfirmationQueries;
+import com.jitrace.app.goods.arrival.DeliveryConfirmationRepository;
 import com.jitrace.app.goods.catalogue.BrandPresentationRepository;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.delivery.MissingGoodsQueries;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
-import com.jitrace.app.goods.supplied.SupplyLinkQueries;
+import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.SiteRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -52,8 +52,8 @@ class VerdictFactQueries {
                         MissingGoodsQueries.anyOf(ref),
                         GoodsMarkRepository.anyOf(ref, productId),
                         AlertRepository.doubtedItems(ref),
-                        SupplyLinkQueries.anyOf(ref),
-                        DeliveryConfirmationQueries.anyOf(ref),
+                        SupplyLinkRepository.anyOf(ref),
+                        DeliveryConfirmationRepository.anyOf(ref),
                         BrandPresentationRepository.HIDES_TERRITORIES,
                         SiteRepository.ownCountries())
                 .list(session, CodeBatchDataPresenceFlags.class)

@@ -19,7 +19,7 @@ public class DeliveryConfirmationService {
     private final EventPublisher eventPublisher;
     private final SecurityLog log;
     private final PartnershipRepository partnershipRepository;
-    private final DeliveryConfirmationQueries deliveryConfirmationQueries;
+    private final DeliveryConfirmationRepository deliveryConfirmationRepository;
 
     @Inject
     DeliveryConfirmationService(
@@ -27,12 +27,12 @@ public class DeliveryConfirmationService {
             EventPublisher eventPublisher,
             SecurityLog log,
             PartnershipRepository partnershipRepository,
-            DeliveryConfirmationQueries deliveryConfirmationQueries) {
+            DeliveryConfirmationRepository deliveryConfirmationRepository) {
         this.unitOfWork = unitOfWork;
         this.eventPublisher = eventPublisher;
         this.log = log;
         this.partnershipRepository = partnershipRepository;
-        this.deliveryConfirmationQueries = deliveryConfirmationQueries;
+        this.deliveryConfirmationRepository = deliveryConfirmationRepository;
     }
 
     /**
@@ -43,9 +43,9 @@ public class DeliveryConfirmationService {
     public Optional<Long> confirm(String party, String batch) {
 
         return unitOfWork.inTransaction(() -> partnershipRepository.name(party).map(name -> {
-            long items = deliveryConfirmationQueries.itemsOnTheWay(party, batch);
+            long items = deliveryConfirmationRepository.itemsOnTheWay(party, batch);
             if (items > 0) {
-                deliveryConfirmationQueries.confirm(party, batch, unitOfWork.now());
+                deliveryConfirmationRepository.confirm(party, batch, unitOfWork.now());
                 eventPublisher.publish(new DeliveriesConfirmedEvent(unitOfWork.newId(), party));
                 log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.DELIVERY_CONFIRMED, name + ": " + items);
             }

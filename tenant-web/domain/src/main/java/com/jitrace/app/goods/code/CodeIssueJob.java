@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.outbox.OutboxRestoreQueries;
+import com.jitrace.app.sync.outbox.OutboxRestoreRepository;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
 import com.jitrace.app.sync.readmodel.LicenceAndAuthorisationQueries;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -56,7 +56,7 @@ public class CodeIssueJob implements JobHandler {
     private final CodeBatchRepository codeBatchRepository;
     private final CodeMerkleTreeRepository codeMerkleTreeRepository;
     private final HiddenCodeRangeRepository hiddenCodeRangeRepository;
-    private final OutboxRestoreQueries outboxRestoreQueries;
+    private final OutboxRestoreRepository outboxRestoreRepository;
     private final LicenceAndAuthorisationQueries licenceAndAuthorisationQueries;
 
     @Inject
@@ -68,7 +68,7 @@ public class CodeIssueJob implements JobHandler {
             CodeBatchRepository codeBatchRepository,
             CodeMerkleTreeRepository codeMerkleTreeRepository,
             HiddenCodeRangeRepository hiddenCodeRangeRepository,
-            OutboxRestoreQueries outboxRestoreQueries,
+            OutboxRestoreRepository outboxRestoreRepository,
             LicenceAndAuthorisationQueries licenceAndAuthorisationQueries) {
 
         this.databases = databases;
@@ -78,7 +78,7 @@ public class CodeIssueJob implements JobHandler {
         this.codeBatchRepository = codeBatchRepository;
         this.codeMerkleTreeRepository = codeMerkleTreeRepository;
         this.hiddenCodeRangeRepository = hiddenCodeRangeRepository;
-        this.outboxRestoreQueries = outboxRestoreQueries;
+        this.outboxRestoreRepository = outboxRestoreRepository;
         this.licenceAndAuthorisationQueries = licenceAndAuthorisationQueries;
     }
 
@@ -135,7 +135,7 @@ public class CodeIssueJob implements JobHandler {
      * Completes a batch that the chain has and a restored database lacks; repeatable. False if its codes cannot be found, because an earlier release
      * gave it a random key.
      */
-    public boolean recover(OrganisationId brand, OutboxRestoreQueries.Certified certified, IssueCodesStatement issue) {
+    public boolean recover(OrganisationId brand, OutboxRestoreRepository.Certified certified, IssueCodesStatement issue) {
         Optional<CodeBatch> found = databases.inTransaction(
                 brand,
                 () -> codeBatchRepository.find(issue.batch()).or(() -> withDerivedKey(brand, issue, certified.time())));
@@ -148,7 +148,7 @@ public class CodeIssueJob implements JobHandler {
         CommitmentTree tree = new Unissued(batch, key).tree();
         return tree.root().hex().equals(issue.root())
                 && databases.inTransaction(brand, () -> {
-                    codeBatchRepository.merge(batch).sent(tree, outboxRestoreQueries.add(certified, issue));
+                    codeBatchRepository.merge(batch).sent(tree, outboxRestoreRepository.add(certified, issue));
                     codeMerkleTreeRepository.insert(new CommitmentTreeNodes(issue.batch(), tree));
                     codeBatchRepository.flush();
                     // whether its labels have hidden codes is lost too, and their buyers must be able to register

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.transport;
 
 import com.jitrace.app.organisation.persistence.RowLocks;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import java.util.List;
@@ -17,6 +18,11 @@ public interface TransportRepository {
     default void add(TransportEntity transport) {
         session().persist(transport);
         session().flush();
+    }
+
+    /** Lets a transport be found by its id, and by this forwarder. Unlike the other methods, it works in the control database. */
+    default void announce(String id, OrganisationId brand, String forwarder, long now) {
+        Sql.of("REPLACE INTO transport_brand (id, brand_id, forwarder, changed_at) VALUES (?)", List.of(id, brand.value(), forwarder, now)).execute(session());
     }
 
     /** Each change of a transport begins with this. */

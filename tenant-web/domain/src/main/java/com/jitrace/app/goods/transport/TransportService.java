@@ -96,7 +96,7 @@ public class TransportService {
             Party opener, List<ShipmentWithoutTransport> together, long lastLeaf, ForwarderDetails forwarding) {
         String id = unitOfWork.newId();
         OrganisationId brand = together.getFirst().brand();
-        visibleTransportQueries.announce(id, brand, forwarding.partner());
+        announce(id, brand, forwarding.partner());
         return unitOfWork.inDatabaseOf(brand, () -> {
             if (!transportedGoodsRepository.lockUntaken(together)) {
                 return Optional.empty();
@@ -124,10 +124,17 @@ public class TransportService {
                         : withChecked(typed, Optional.of(found.transport()), forwarding -> change(found, forwarding)));
     }
 
+    private void announce(String id, OrganisationId brand, String forwarder) {
+        unitOfWork.inControlDatabase(() -> {
+            transportRepository.announce(id, brand, forwarder, unitOfWork.now());
+            return true;
+        });
+    }
+
     private SaveResult change(VisibleTransport found, ForwarderDetails wanted) {
         String id = found.transport().id();
         requireRight(found, found.transport(), wanted);
-        visibleTransportQueries.announce(id, found.brand(), wanted.partner());
+        announce(id, found.brand(), wanted.partner());
         return unitOfWork.inDatabaseOf(found.brand(), () -> {
             TransportEntity locked = transportRepository.lock(id).orElseThrow();
             Transport before = locked.snapshot();

@@ -163,15 +163,4 @@ public class VisibleTransportQueries {
         found.ifPresent(brand -> brands.put(id, brand));
         return found;
     }
-
-    /** Lets a transport be found by its id, and by this forwarder. */
-    void announce(String id, OrganisationId brand, String forwarder) {
-        unitOfWork.inControlDatabase(() -> {
-            Sql.of(
-                            "REPLACE INTO transport_brand (id, brand_id, forwarder, changed_at) VALUES (?)",
-                            List.of(id, brand.value(), forwarder, unitOfWork.now()))
-                    .execute(session);
-            return true;
-        });
-    }
 }

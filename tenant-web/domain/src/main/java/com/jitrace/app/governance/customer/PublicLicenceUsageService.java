@@ -5,7 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
-import com.jitrace.app.sync.readmodel.BrandOwnKeyOnChain;
+import com.jitrace.app.sync.readmodel.OwnKeyChainStateRepository;
 import com.jitrace.chain.entry.OwnKeyChainState;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -41,7 +41,7 @@ public class PublicLicenceUsageService {
     private final Clock clock;
     private final LicenceUsageQueries licenceUsageQueries;
     private final LicencePlanRepository licencePlanRepository;
-    private final BrandOwnKeyOnChain brandOwnKeyOnChain;
+    private final OwnKeyChainStateRepository ownKeyChainStateRepository;
 
     @Inject
     PublicLicenceUsageService(
@@ -50,13 +50,13 @@ public class PublicLicenceUsageService {
             Clock clock,
             LicenceUsageQueries licenceUsageQueries,
             LicencePlanRepository licencePlanRepository,
-            BrandOwnKeyOnChain brandOwnKeyOnChain) {
+            OwnKeyChainStateRepository ownKeyChainStateRepository) {
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.clock = clock;
         this.licenceUsageQueries = licenceUsageQueries;
         this.licencePlanRepository = licencePlanRepository;
-        this.brandOwnKeyOnChain = brandOwnKeyOnChain;
+        this.ownKeyChainStateRepository = ownKeyChainStateRepository;
     }
 
     /** What the operators offer, the smallest first. */
@@ -99,6 +99,6 @@ public class PublicLicenceUsageService {
                         .mapToLong(LicenceBalance.HeldLicence::issued)
                         .sum(),
                 balance.until(),
-                databases.readOnly(brand.id(), () -> brandOwnKeyOnChain.at(clock.millis())));
+                databases.readOnly(brand.id(), () -> ownKeyChainStateRepository.at(clock.millis())));
     }
 }

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.sync.outbox.PendingCountersignatureService;
-import com.jitrace.app.sync.readmodel.BrandOwnKeyOnChain;
+import com.jitrace.app.sync.readmodel.OwnKeyChainStateRepository;
 import com.jitrace.chain.entry.OwnKeyChainState;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -19,18 +19,18 @@ class LapsedOwnKeySubmissionTask implements ScheduledTask, DomainEventListener {
     private final UnitOfWork unitOfWork;
     private final PendingCountersignatureService pendingCountersignatureService;
     private final OutboxRepository outboxRepository;
-    private final BrandOwnKeyOnChain brandOwnKeyOnChain;
+    private final OwnKeyChainStateRepository ownKeyChainStateRepository;
 
     @Inject
     LapsedOwnKeySubmissionTask(
             UnitOfWork unitOfWork,
             PendingCountersignatureService pendingCountersignatureService,
             OutboxRepository outboxRepository,
-            BrandOwnKeyOnChain brandOwnKeyOnChain) {
+            OwnKeyChainStateRepository ownKeyChainStateRepository) {
         this.unitOfWork = unitOfWork;
         this.pendingCountersignatureService = pendingCountersignatureService;
         this.outboxRepository = outboxRepository;
-        this.brandOwnKeyOnChain = brandOwnKeyOnChain;
+        this.ownKeyChainStateRepository = ownKeyChainStateRepository;
     }
 
     @Override
@@ -39,7 +39,7 @@ class LapsedOwnKeySubmissionTask implements ScheduledTask, DomainEventListener {
     }
 
     private long dueAt(long now) {
-        OwnKeyChainState key = brandOwnKeyOnChain.at(now);
+        OwnKeyChainState key = ownKeyChainStateRepository.at(now);
         // a read model that is being rebuilt may not know of the key yet
         if (key.equals(OwnKeyChainState.NONE) || outboxRepository.countHeld() == 0) {
             return NEVER;

@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.app.sync.outbox.PendingCountersignatureService;
-import com.jitrace.app.sync.readmodel.BrandOwnKeyOnChain;
+import com.jitrace.app.sync.readmodel.OwnKeyChainStateRepository;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.chain.entry.OwnKeyChainState;
 import com.jitrace.chain.entry.OwnKeyChangeStatement;
@@ -41,7 +41,7 @@ public class OwnKeyService {
     private final PendingCountersignatureService pendingCountersignatureService;
     private final ChainRulesVersion rules;
     private final SecurityLog log;
-    private final BrandOwnKeyOnChain brandOwnKeyOnChain;
+    private final OwnKeyChainStateRepository ownKeyChainStateRepository;
 
     @Inject
     OwnKeyService(
@@ -50,13 +50,13 @@ public class OwnKeyService {
             PendingCountersignatureService pendingCountersignatureService,
             ChainRulesVersion rules,
             SecurityLog log,
-            BrandOwnKeyOnChain brandOwnKeyOnChain) {
+            OwnKeyChainStateRepository ownKeyChainStateRepository) {
         this.unitOfWork = unitOfWork;
         this.organisationDirectory = organisationDirectory;
         this.pendingCountersignatureService = pendingCountersignatureService;
         this.rules = rules;
         this.log = log;
-        this.brandOwnKeyOnChain = brandOwnKeyOnChain;
+        this.ownKeyChainStateRepository = ownKeyChainStateRepository;
     }
 
     public String brandParty() {
@@ -64,7 +64,7 @@ public class OwnKeyService {
     }
 
     public OwnKeyChainState current() {
-        return unitOfWork.inTransaction(() -> brandOwnKeyOnChain.at(unitOfWork.now()));
+        return unitOfWork.inTransaction(() -> ownKeyChainStateRepository.at(unitOfWork.now()));
     }
 
     /** Registers the first key, or asks to replace the present one. */

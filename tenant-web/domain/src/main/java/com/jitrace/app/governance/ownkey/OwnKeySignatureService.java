@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.sync.outbox.PendingCountersignatureService;
 import com.jitrace.app.sync.outbox.PendingCountersignatureService.HeldDecision;
-import com.jitrace.app.sync.readmodel.BrandOwnKeyOnChain;
+import com.jitrace.app.sync.readmodel.OwnKeyChainStateRepository;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.chain.entry.ChainLimits;
 import com.jitrace.chain.entry.CountersignStatement;
@@ -52,7 +52,7 @@ public class OwnKeySignatureService {
     private final SecurityLog log;
     private final OwnKeyDecisionNameQueries ownKeyDecisionNameQueries;
     private final OutboxRepository outboxRepository;
-    private final BrandOwnKeyOnChain brandOwnKeyOnChain;
+    private final OwnKeyChainStateRepository ownKeyChainStateRepository;
 
     @Inject
     OwnKeySignatureService(
@@ -62,14 +62,14 @@ public class OwnKeySignatureService {
             SecurityLog log,
             OwnKeyDecisionNameQueries ownKeyDecisionNameQueries,
             OutboxRepository outboxRepository,
-            BrandOwnKeyOnChain brandOwnKeyOnChain) {
+            OwnKeyChainStateRepository ownKeyChainStateRepository) {
         this.unitOfWork = unitOfWork;
         this.pendingCountersignatureService = pendingCountersignatureService;
         this.chain = chain;
         this.log = log;
         this.ownKeyDecisionNameQueries = ownKeyDecisionNameQueries;
         this.outboxRepository = outboxRepository;
-        this.brandOwnKeyOnChain = brandOwnKeyOnChain;
+        this.ownKeyChainStateRepository = ownKeyChainStateRepository;
     }
 
     public long count() {
@@ -96,7 +96,7 @@ public class OwnKeySignatureService {
             return List.of(FieldFault.of("notAfter", "ownkey.expired"));
         }
         return decide(submission, decision -> {
-            Optional<String> key = brandOwnKeyOnChain.at(unitOfWork.now()).pub();
+            Optional<String> key = ownKeyChainStateRepository.at(unitOfWork.now()).pub();
             if (key.isEmpty() || !SignatureVerifier.verify(key.get(), message(decision, notAfter), signature)) {
                 return List.of(FieldFault.of("signature", "ownkey.signature-bad"));
             }

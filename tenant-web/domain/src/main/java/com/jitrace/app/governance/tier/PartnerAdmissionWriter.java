@@ -11,7 +11,7 @@ import com.jitrace.app.sync.document.CommitmentFactory;
 import com.jitrace.app.sync.document.CommitmentOpening;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.readmodel.BrandOwnKeyOnChain;
+import com.jitrace.app.sync.readmodel.OwnKeyChainStateRepository;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.chain.entry.AdmitStatement;
 import com.jitrace.chain.entry.AuthoriseStatement;
@@ -40,7 +40,7 @@ class PartnerAdmissionWriter {
     private final EventPublisher eventPublisher;
     private final SecurityLog log;
     private final CommitmentOpeningRepository commitmentOpeningRepository;
-    private final BrandOwnKeyOnChain brandOwnKeyOnChain;
+    private final OwnKeyChainStateRepository ownKeyChainStateRepository;
 
     @Inject
     PartnerAdmissionWriter(
@@ -50,20 +50,20 @@ class PartnerAdmissionWriter {
             EventPublisher eventPublisher,
             SecurityLog log,
             CommitmentOpeningRepository commitmentOpeningRepository,
-            BrandOwnKeyOnChain brandOwnKeyOnChain) {
+            OwnKeyChainStateRepository ownKeyChainStateRepository) {
         this.unitOfWork = unitOfWork;
         this.commitmentFactory = commitmentFactory;
         this.outbox = outbox;
         this.eventPublisher = eventPublisher;
         this.log = log;
         this.commitmentOpeningRepository = commitmentOpeningRepository;
-        this.brandOwnKeyOnChain = brandOwnKeyOnChain;
+        this.ownKeyChainStateRepository = ownKeyChainStateRepository;
     }
 
     /** In a transaction on the patron's database. Returns the rows of its outbox that have the authorisations. */
     List<Long> write(PartnerAdmitter patron, PartnerDirectoryChange change, Map<String, PartnerFirstKey> keys) {
         Map<String, AdmitStatement> admissions = admissions(patron, change.added(), keys);
-        boolean held = brandOwnKeyOnChain.at(unitOfWork.now()).pub().isPresent();
+        boolean held = ownKeyChainStateRepository.at(unitOfWork.now()).pub().isPresent();
         List<Long> submissions = new ArrayList<>();
         for (List<AuthoriseStatement> some : decisions(change.grants())) {
             List<Statement> statements = new ArrayList<>();

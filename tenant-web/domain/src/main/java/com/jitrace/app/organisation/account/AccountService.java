@@ -44,7 +44,7 @@ public class AccountService {
     private final SecurityLog log;
     private final SignInThrottle signInThrottle;
     private final String hashOfNobody;
-    private final AccountOrganisationQueries accountOrganisationQueries;
+    private final AccountOrganisationRepository accountOrganisationRepository;
     private final AccountRepository accountRepository;
     private final ApiKeyRepository apiKeyRepository;
     private final InvitationRepository invitationRepository;
@@ -61,7 +61,7 @@ public class AccountService {
             RandomGenerator random,
             SecurityLog log,
             SignInThrottle signInThrottle,
-            AccountOrganisationQueries accountOrganisationQueries,
+            AccountOrganisationRepository accountOrganisationRepository,
             AccountRepository accountRepository,
             ApiKeyRepository apiKeyRepository,
             InvitationRepository invitationRepository,
@@ -72,7 +72,7 @@ public class AccountService {
         this.log = log;
         this.signInThrottle = signInThrottle;
         this.hashOfNobody = PasswordHasher.hash("nobody has this password", random);
-        this.accountOrganisationQueries = accountOrganisationQueries;
+        this.accountOrganisationRepository = accountOrganisationRepository;
         this.accountRepository = accountRepository;
         this.apiKeyRepository = apiKeyRepository;
         this.invitationRepository = invitationRepository;
@@ -149,7 +149,7 @@ public class AccountService {
         return databases.inControlTransaction(() -> Optional.of(
                         accountRepository.find(before.id()).orElseThrow())
                 .filter(now -> !now.disabled() && now.passwordHash().equals(before.passwordHash()))
-                .map(now -> accountOrganisationQueries.describe(now)));
+                .map(now -> accountOrganisationRepository.describe(now)));
     }
 
     /** Asks a signed-in person for the password again; returns the key of a text when it is not accepted. */
@@ -170,7 +170,7 @@ public class AccountService {
                         .find(id)
                         .filter(account -> !account.disabled())
                         .map(account -> new AccountPermissions(
-                                accountOrganisationQueries.describe(account), account.version()))));
+                                accountOrganisationRepository.describe(account), account.version()))));
     }
 
     void disable(Account account) {
@@ -197,7 +197,7 @@ public class AccountService {
         secretLinkService.endGrantedBy(
                 Stream.concat(Stream.of(account.id()), federated.stream()).toList());
         // their sessions end at once, not at the next renewal
-        accountOrganisationQueries.deleteProviderGrants(federated);
+        accountOrganisationRepository.deleteProviderGrants(federated);
         federated.forEach(id -> accountRepository.lock(id).orElseThrow().endSessions());
         databases.afterCommit(() -> federated.forEach(this::changed));
     }
@@ -232,13 +232,13 @@ public class AccountService {
     /** The account with this sign-in name, as after signing in; for start-up work in a user's name. */
     public Optional<SignedInUser> byLogin(String login) {
         return databases.inControlTransaction(() ->
-                accountRepository.findByLogin(login).map(account -> accountOrganisationQueries.describe(account)));
+                accountRepository.findByLogin(login).map(account -> accountOrganisationRepository.describe(account)));
     }
 
     /** The account with this id, as after signing in; for work that continues after its user has signed out. */
     public Optional<SignedInUser> byId(String accountId) {
         return databases.inControlTransaction(
-                () -> accountRepository.find(accountId).map(account -> accountOrganisationQueries.describe(account)));
+                () -> accountRepository.find(accountId).map(account -> accountOrganisationRepository.describe(account)));
     }
 
     /** The ids of an organisation's enabled accounts with one of these roles, for notifications. */

@@ -29,7 +29,7 @@ public class FederatedAccountService {
     private final SecurityLog log;
     private final Clock clock;
     private final IdGenerator idGenerator;
-    private final AccountOrganisationQueries accountOrganisationQueries;
+    private final AccountOrganisationRepository accountOrganisationRepository;
     private final AccountRepository accountRepository;
 
     @Inject
@@ -39,14 +39,14 @@ public class FederatedAccountService {
             SecurityLog log,
             Clock clock,
             IdGenerator idGenerator,
-            AccountOrganisationQueries accountOrganisationQueries,
+            AccountOrganisationRepository accountOrganisationRepository,
             AccountRepository accountRepository) {
         this.databases = databases;
         this.accountService = accountService;
         this.log = log;
         this.clock = clock;
         this.idGenerator = idGenerator;
-        this.accountOrganisationQueries = accountOrganisationQueries;
+        this.accountOrganisationRepository = accountOrganisationRepository;
         this.accountRepository = accountRepository;
     }
 
@@ -58,7 +58,7 @@ public class FederatedAccountService {
     public Optional<SignedInUser> admit(OrganisationId organisation, Person person, String setBy, long setAt) {
         String hash = SecretTokens.sha256(organisation + " " + person.subject());
         return databases.inControlTransaction(() -> {
-            accountOrganisationQueries.lockOrganisation(organisation.value());
+            accountOrganisationRepository.lockOrganisation(organisation.value());
             Optional<Account> known = accountRepository.findBySubject(hash);
             if (person.roles().isEmpty()
                     || known.map(Account::disabled)
@@ -87,7 +87,7 @@ public class FederatedAccountService {
                 }
                 changed(account, known.isEmpty() ? SecurityEvent.Kind.JOINED : SecurityEvent.Kind.ROLES);
             }
-            return Optional.of(accountOrganisationQueries.describe(account));
+            return Optional.of(accountOrganisationRepository.describe(account));
         });
     }
 
@@ -99,7 +99,7 @@ public class FederatedAccountService {
     }
 
     private void changed(Account account, SecurityEvent.Kind kind) {
-        SignedInUser who = accountOrganisationQueries.describe(account);
+        SignedInUser who = accountOrganisationRepository.describe(account);
         databases.afterCommit(() -> {
             accountService.changed(account.id());
             log.record(who, kind, account.login() + " " + Account.written(who.roles()));

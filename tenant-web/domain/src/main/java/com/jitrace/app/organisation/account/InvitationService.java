@@ -47,7 +47,7 @@ public class InvitationService {
     private final Clock clock;
     private final RandomGenerator random;
     private final SecurityLog log;
-    private final AccountOrganisationQueries accountOrganisationQueries;
+    private final AccountOrganisationRepository accountOrganisationRepository;
     private final AccountRepository accountRepository;
     private final InvitationRepository invitationRepository;
     private final AccountMailSettingsRepository accountMailSettingsRepository;
@@ -64,7 +64,7 @@ public class InvitationService {
             Clock clock,
             RandomGenerator random,
             SecurityLog log,
-            AccountOrganisationQueries accountOrganisationQueries,
+            AccountOrganisationRepository accountOrganisationRepository,
             AccountRepository accountRepository,
             InvitationRepository invitationRepository,
             AccountMailSettingsRepository accountMailSettingsRepository,
@@ -74,7 +74,7 @@ public class InvitationService {
         this.clock = clock;
         this.random = random;
         this.log = log;
-        this.accountOrganisationQueries = accountOrganisationQueries;
+        this.accountOrganisationRepository = accountOrganisationRepository;
         this.accountRepository = accountRepository;
         this.invitationRepository = invitationRepository;
         this.accountMailSettingsRepository = accountMailSettingsRepository;
@@ -214,7 +214,7 @@ public class InvitationService {
         return databases.inControlTransaction(() -> open(token)
                 .map(InvitationLinkHandler.OpenInvitation::invitation)
                 .map(found -> new Welcome(
-                        accountOrganisationQueries
+                        accountOrganisationRepository
                                 .findOrganisation(found.organisation().value())
                                 .orElseThrow()
                                 .ownName(),
@@ -281,7 +281,7 @@ public class InvitationService {
                 .recipient()
                 .ifPresent(to ->
                         accountMailSettingsRepository.findOrInsert(account.id()).confirm(to));
-        return account.signedIn(accountOrganisationQueries
+        return account.signedIn(accountOrganisationRepository
                 .findOrganisation(account.organisationId())
                 .orElseThrow()
                 .ownName());

@@ -19,7 +19,7 @@ public class OrganisationCloser {
     private final AccountService accountService;
     private final SecurityLog log;
     private final Clock clock;
-    private final AccountOrganisationQueries accountOrganisationQueries;
+    private final AccountOrganisationRepository accountOrganisationRepository;
     private final AccountRepository accountRepository;
     private final SecretLinkService secretLinkService;
 
@@ -29,24 +29,24 @@ public class OrganisationCloser {
             AccountService accountService,
             SecurityLog log,
             Clock clock,
-            AccountOrganisationQueries accountOrganisationQueries,
+            AccountOrganisationRepository accountOrganisationRepository,
             AccountRepository accountRepository,
             SecretLinkService secretLinkService) {
         this.databases = databases;
         this.accountService = accountService;
         this.log = log;
         this.clock = clock;
-        this.accountOrganisationQueries = accountOrganisationQueries;
+        this.accountOrganisationRepository = accountOrganisationRepository;
         this.accountRepository = accountRepository;
         this.secretLinkService = secretLinkService;
     }
 
     public void round() {
         long now = clock.millis();
-        for (String id : databases.inControlTransaction(() -> accountOrganisationQueries.organisationsDueToEnd(now))) {
+        for (String id : databases.inControlTransaction(() -> accountOrganisationRepository.organisationsDueToEnd(now))) {
             databases.inControlTransaction(() -> {
                 // another web node, or an administrator who withdraws the end, may be faster
-                if (accountOrganisationQueries.lockIfDueToEnd(id, now)) {
+                if (accountOrganisationRepository.lockIfDueToEnd(id, now)) {
                     close(new OrganisationId(id));
                 }
                 return true;
@@ -60,9 +60,9 @@ public class OrganisationCloser {
         List<String> ids = team.stream().map(Account::id).toList();
         secretLinkService.endGrantedBy(ids);
         for (String table : TABLES_OF_ORGANISATIONS) {
-            accountOrganisationQueries.deleteRowsOf(table, organisation);
+            accountOrganisationRepository.deleteRowsOf(table, organisation);
         }
-        accountOrganisationQueries.markEnded(organisation);
+        accountOrganisationRepository.markEnded(organisation);
         databases.afterCommit(() -> {
             ids.forEach(accountService::changed);
             log.close(organisation);

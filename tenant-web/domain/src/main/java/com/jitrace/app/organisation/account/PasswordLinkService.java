@@ -38,7 +38,7 @@ public class PasswordLinkService {
     private final SecurityLog log;
     private final Clock clock;
     private final RandomGenerator random;
-    private final AccountOrganisationQueries accountOrganisationQueries;
+    private final AccountOrganisationRepository accountOrganisationRepository;
     private final AccountRepository accountRepository;
     private final ApiKeyRepository apiKeyRepository;
     private final AccountMailSettingsRepository accountMailSettingsRepository;
@@ -59,7 +59,7 @@ public class PasswordLinkService {
             SecurityLog log,
             Clock clock,
             RandomGenerator random,
-            AccountOrganisationQueries accountOrganisationQueries,
+            AccountOrganisationRepository accountOrganisationRepository,
             AccountRepository accountRepository,
             ApiKeyRepository apiKeyRepository,
             AccountMailSettingsRepository accountMailSettingsRepository,
@@ -70,7 +70,7 @@ public class PasswordLinkService {
         this.log = log;
         this.clock = clock;
         this.random = random;
-        this.accountOrganisationQueries = accountOrganisationQueries;
+        this.accountOrganisationRepository = accountOrganisationRepository;
         this.accountRepository = accountRepository;
         this.apiKeyRepository = apiKeyRepository;
         this.accountMailSettingsRepository = accountMailSettingsRepository;
@@ -160,7 +160,7 @@ public class PasswordLinkService {
                         handOver(account, maker);
                     }
                     account.newPassword(hash);
-                    return accountOrganisationQueries.describe(account);
+                    return accountOrganisationRepository.describe(account);
                 }));
         who.ifPresent(person -> {
             accountService.changed(person.accountId());
@@ -179,7 +179,7 @@ public class PasswordLinkService {
                         account.organisationId(),
                         MailContent.of(to, "helped", "/console/account.xhtml", account.login())));
         box.clear();
-        accountOrganisationQueries.deleteFactors(account.id());
+        accountOrganisationRepository.deleteFactors(account.id());
         apiKeyRepository.revokeAll(account.id(), clock.millis());
         accountService.endGrantsOf(account);
     }

@@ -54,7 +54,7 @@ public class TeamService {
     private final InvitationService invitationService;
     private final SecurityLog log;
     private final CurrentUser user;
-    private final AccountOrganisationQueries accountOrganisationQueries;
+    private final AccountOrganisationRepository accountOrganisationRepository;
     private final AccountRepository accountRepository;
     private final OrganisationRepository organisationRepository;
 
@@ -65,7 +65,7 @@ public class TeamService {
             InvitationService invitationService,
             SecurityLog log,
             CurrentUser user,
-            AccountOrganisationQueries accountOrganisationQueries,
+            AccountOrganisationRepository accountOrganisationRepository,
             AccountRepository accountRepository,
             OrganisationRepository organisationRepository) {
         this.databases = databases;
@@ -73,7 +73,7 @@ public class TeamService {
         this.invitationService = invitationService;
         this.log = log;
         this.user = user;
-        this.accountOrganisationQueries = accountOrganisationQueries;
+        this.accountOrganisationRepository = accountOrganisationRepository;
         this.accountRepository = accountRepository;
         this.organisationRepository = organisationRepository;
     }
@@ -89,8 +89,8 @@ public class TeamService {
     public Set<Role> roles() {
         return databases.inControlTransaction(
                 () -> organisationRepository.worksForOthers(user.required().organisation())
-                        ? AccountRoster.withPartnerRoles(accountOrganisationQueries.kindOf(user.required()))
-                        : AccountRoster.rolesOf(accountOrganisationQueries.kindOf(user.required())));
+                        ? AccountRoster.withPartnerRoles(accountOrganisationRepository.kindOf(user.required()))
+                        : AccountRoster.rolesOf(accountOrganisationRepository.kindOf(user.required())));
     }
 
     public List<Member> members() {
@@ -181,7 +181,7 @@ public class TeamService {
 
     /** Whether administrators are appointed; in a brand the role makes them. */
     public boolean appoints() {
-        return databases.inControlTransaction(() -> accountOrganisationQueries.kindOf(user.required()))
+        return databases.inControlTransaction(() -> accountOrganisationRepository.kindOf(user.required()))
                 == Organisation.Kind.PARTNER;
     }
 
@@ -218,7 +218,7 @@ public class TeamService {
         Optional<String> refused = databases.inControlTransaction(() -> {
             login.setLength(0);
             // a lock on the organisation's row, so that two simultaneous changes cannot remove the last administrator
-            accountOrganisationQueries.lockOrganisation(admin.organisationId());
+            accountOrganisationRepository.lockOrganisation(admin.organisationId());
             Optional<Account> found = accountRepository
                     .lock(id)
                     .filter(account ->
@@ -263,7 +263,7 @@ public class TeamService {
 
     private AccountRoster roster(SignedInUser who) {
         return new AccountRoster(
-                accountOrganisationQueries.kindOf(who),
+                accountOrganisationRepository.kindOf(who),
                 accountRepository.ofOrganisation(who.organisation()).stream()
                         .map(a -> new AccountRoster.Place(a.id(), a.roles(), a.leads(), a.disabled()))
                         .toList());

@@ -23,7 +23,7 @@ record EncryptedColumn(String table, String key, String column, String kind, Str
         return new EncryptedColumn(table, key, column, kind, key, column + " <> ''");
     }
 
-    String resealed(MasterKeyUsageQueries.Row row, SecretSealer secretSealer, KeyEncryptionKey previous) {
+    String resealed(MasterKeyUsageRepository.Row row, SecretSealer secretSealer, KeyEncryptionKey previous) {
         try {
             return secretSealer.reseal(previous, kind, row.name(), row.sealed());
         } catch (IllegalStateException | IllegalArgumentException e) {

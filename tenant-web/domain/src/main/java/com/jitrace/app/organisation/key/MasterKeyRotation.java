@@ -32,7 +32,7 @@ public class MasterKeyRotation {
     private final Keyring keyring;
     private final SecretSealer secretSealer;
     private final Clock clock;
-    private final MasterKeyUsageQueries masterKeyUsageQueries;
+    private final MasterKeyUsageRepository masterKeyUsageRepository;
 
     @Inject
     MasterKeyRotation(
@@ -40,12 +40,12 @@ public class MasterKeyRotation {
             Keyring keyring,
             SecretSealer secretSealer,
             Clock clock,
-            MasterKeyUsageQueries masterKeyUsageQueries) {
+            MasterKeyUsageRepository masterKeyUsageRepository) {
         this.databases = databases;
         this.keyring = keyring;
         this.secretSealer = secretSealer;
         this.clock = clock;
-        this.masterKeyUsageQueries = masterKeyUsageQueries;
+        this.masterKeyUsageRepository = masterKeyUsageRepository;
     }
 
     /** Does nothing unless there is a file with the key's name and {@code .previous}. Throws {@link StartRefusedException} if it cannot finish. */
@@ -73,8 +73,8 @@ public class MasterKeyRotation {
 
     List<OrganisationId> organisationsWithKeys() {
         return Stream.concat(
-                        databases.readOnlyControl(masterKeyUsageQueries::organisations).stream(),
-                        databases.readOnlyControl(masterKeyUsageQueries::proposedBrands).stream())
+                        databases.readOnlyControl(masterKeyUsageRepository::organisations).stream(),
+                        databases.readOnlyControl(masterKeyUsageRepository::proposedBrands).stream())
                 .distinct()
                 .map(OrganisationId::new)
                 .toList();
@@ -94,7 +94,7 @@ public class MasterKeyRotation {
             while (reached.isPresent()) {
                 String after = reached.get();
                 reached = databases.inControlTransaction(
-                        () -> masterKeyUsageQueries.resealAfter(column, after, secretSealer, previous));
+                        () -> masterKeyUsageRepository.resealAfter(column, after, secretSealer, previous));
             }
         }
     }

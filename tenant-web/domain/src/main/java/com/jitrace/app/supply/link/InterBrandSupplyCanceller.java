@@ -7,7 +7,7 @@ import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.supplied.StandInItemMapping;
-import com.jitrace.app.goods.supplied.SupplyLinkQueries;
+import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.notification.NotificationCreator;
@@ -47,7 +47,7 @@ class InterBrandSupplyCanceller {
     private final EventPublisher eventPublisher;
 
     private final CodeLookup codeLookup;
-    private final SupplyLinkQueries supplyLinkQueries;
+    private final SupplyLinkRepository supplyLinkRepository;
     private final SupplyShipmentRepository supplyShipmentRepository;
     private final ItemEventRepository itemEventRepository;
     private final ItemRunTableRepository itemRunTableRepository;
@@ -60,7 +60,7 @@ class InterBrandSupplyCanceller {
             Outbox outbox,
             EventPublisher eventPublisher,
             CodeLookup codeLookup,
-            SupplyLinkQueries supplyLinkQueries,
+            SupplyLinkRepository supplyLinkRepository,
             SupplyShipmentRepository supplyShipmentRepository,
             ItemEventRepository itemEventRepository,
             ItemRunTableRepository itemRunTableRepository) {
@@ -70,7 +70,7 @@ class InterBrandSupplyCanceller {
         this.eventRecorder = eventRecorder;
         this.outbox = outbox;
         this.eventPublisher = eventPublisher;
-        this.supplyLinkQueries = supplyLinkQueries;
+        this.supplyLinkRepository = supplyLinkRepository;
         this.supplyShipmentRepository = supplyShipmentRepository;
         this.itemEventRepository = itemEventRepository;
         this.itemRunTableRepository = itemRunTableRepository;
@@ -140,7 +140,7 @@ class InterBrandSupplyCanceller {
                 .map(SupplyShipmentRepository.SupplyLine::pairs)
                 .map(pairs -> unitOfWork.readDatabaseOf(
                         codeLookup.findBatch(pairs.ref()).orElseThrow().brand(),
-                        () -> supplyLinkQueries
+                        () -> supplyLinkRepository
                                 .voidedAt(pairs)
                                 .map(at -> returnedSince(pairs, at))
                                 .orElse(ItemSet.NONE)))

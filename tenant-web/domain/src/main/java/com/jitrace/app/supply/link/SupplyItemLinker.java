@@ -4,7 +4,7 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.supplied.StandInItemMapping;
-import com.jitrace.app.goods.supplied.SupplyLinkQueries;
+import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.goods.supplied.SupplyLinksChangedEvent;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -28,7 +28,7 @@ class SupplyItemLinker {
     private final PartHoldService partHoldService;
     private final EventPublisher eventPublisher;
     private final SuppliedItemStandInRegistrar suppliedItemStandInRegistrar;
-    private final SupplyLinkQueries supplyLinkQueries;
+    private final SupplyLinkRepository supplyLinkRepository;
     private final SupplyShipmentRepository supplyShipmentRepository;
 
     @Inject
@@ -39,7 +39,7 @@ class SupplyItemLinker {
             PartHoldService partHoldService,
             EventPublisher eventPublisher,
             SuppliedItemStandInRegistrar suppliedItemStandInRegistrar,
-            SupplyLinkQueries supplyLinkQueries,
+            SupplyLinkRepository supplyLinkRepository,
             SupplyShipmentRepository supplyShipmentRepository) {
         this.suppliedItemStandInRegistrar = suppliedItemStandInRegistrar;
         this.unitOfWork = unitOfWork;
@@ -47,7 +47,7 @@ class SupplyItemLinker {
         this.standInItemIssuer = standInItemIssuer;
         this.partHoldService = partHoldService;
         this.eventPublisher = eventPublisher;
-        this.supplyLinkQueries = supplyLinkQueries;
+        this.supplyLinkRepository = supplyLinkRepository;
         this.supplyShipmentRepository = supplyShipmentRepository;
     }
 
@@ -56,9 +56,9 @@ class SupplyItemLinker {
         ItemSet again = all.stream()
                 .map(pairs -> unitOfWork.inDatabaseOf(
                         supplierItemReader.batch(pairs.ref()).brand(), () -> {
-                            supplyLinkQueries.add(supplier.id(), pairs);
+                            supplyLinkRepository.add(supplier.id(), pairs);
                             return ItemSet.of(
-                                    pairs.standInRef(), supplyLinkQueries.sentBackBefore(supplier.id(), pairs));
+                                    pairs.standInRef(), supplyLinkRepository.sentBackBefore(supplier.id(), pairs));
                         }))
                 .reduce(ItemSet.NONE, ItemSet::or);
         return standInItemIssuer.draw(
@@ -92,9 +92,9 @@ class SupplyItemLinker {
         });
     }
 
-    private void change(StandInItemMapping pairs, Consumer<SupplyLinkQueries> change) {
+    private void change(StandInItemMapping pairs, Consumer<SupplyLinkRepository> change) {
         unitOfWork.inDatabaseOf(supplierItemReader.batch(pairs.ref()).brand(), () -> {
-            change.accept(supplyLinkQueries);
+            change.accept(supplyLinkRepository);
             eventPublisher.publish(new SupplyLinksChangedEvent(unitOfWork.newId(), pairs.ref()));
             return true;
         });

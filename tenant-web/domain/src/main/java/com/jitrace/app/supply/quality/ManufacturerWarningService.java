@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.quality;
 
-import com.jitrace.app.goods.supplied.SupplyLinkQueries;
+import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -19,7 +19,7 @@ public class ManufacturerWarningService {
     private final UnitOfWork unitOfWork;
     private final EventPublisher eventPublisher;
     private final SecurityLog log;
-    private final SupplyLinkQueries supplyLinkQueries;
+    private final SupplyLinkRepository supplyLinkRepository;
     private final QualityNoticeRepository qualityNoticeRepository;
 
     @Inject
@@ -27,18 +27,18 @@ public class ManufacturerWarningService {
             UnitOfWork unitOfWork,
             EventPublisher eventPublisher,
             SecurityLog log,
-            SupplyLinkQueries supplyLinkQueries,
+            SupplyLinkRepository supplyLinkRepository,
             QualityNoticeRepository qualityNoticeRepository) {
         this.unitOfWork = unitOfWork;
         this.eventPublisher = eventPublisher;
         this.log = log;
-        this.supplyLinkQueries = supplyLinkQueries;
+        this.supplyLinkRepository = supplyLinkRepository;
         this.qualityNoticeRepository = qualityNoticeRepository;
     }
 
     /** Whether any goods of the signed-in brand went to a manufacturer under their own codes. */
     public boolean hasCustomers() {
-        return !unitOfWork.inTransaction(supplyLinkQueries::parties).isEmpty();
+        return !unitOfWork.inTransaction(supplyLinkRepository::parties).isEmpty();
     }
 
     public QualityNoticeHandlingService.Outcome warn(String id, String words) {

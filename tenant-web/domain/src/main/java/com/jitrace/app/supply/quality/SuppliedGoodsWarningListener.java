@@ -2,7 +2,7 @@ package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.supplied.StandInItemMapping;
-import com.jitrace.app.goods.supplied.SupplyLinkQueries;
+import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.goods.supplied.SupplyLinksChangedEvent;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.DomainEventListener;
@@ -42,7 +42,7 @@ class SuppliedGoodsWarningListener implements DomainEventListener {
     private final FaultAffectedItemFinder faultAffectedItemFinder;
     private final SupplyWarningReceiver supplyWarningReceiver;
     private final NotificationCreator notificationCreator;
-    private final SupplyLinkQueries supplyLinkQueries;
+    private final SupplyLinkRepository supplyLinkRepository;
     private final QualityNoticeRepository qualityNoticeRepository;
 
     @Inject
@@ -53,7 +53,7 @@ class SuppliedGoodsWarningListener implements DomainEventListener {
             FaultAffectedItemFinder faultAffectedItemFinder,
             SupplyWarningReceiver supplyWarningReceiver,
             NotificationCreator notificationCreator,
-            SupplyLinkQueries supplyLinkQueries,
+            SupplyLinkRepository supplyLinkRepository,
             QualityNoticeRepository qualityNoticeRepository) {
         this.unitOfWork = unitOfWork;
         this.organisationDirectory = organisationDirectory;
@@ -61,7 +61,7 @@ class SuppliedGoodsWarningListener implements DomainEventListener {
         this.faultAffectedItemFinder = faultAffectedItemFinder;
         this.supplyWarningReceiver = supplyWarningReceiver;
         this.notificationCreator = notificationCreator;
-        this.supplyLinkQueries = supplyLinkQueries;
+        this.supplyLinkRepository = supplyLinkRepository;
         this.qualityNoticeRepository = qualityNoticeRepository;
     }
 
@@ -84,7 +84,7 @@ class SuppliedGoodsWarningListener implements DomainEventListener {
 
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
-        List<String> parties = unitOfWork.readDatabaseOf(brand, supplyLinkQueries::parties);
+        List<String> parties = unitOfWork.readDatabaseOf(brand, supplyLinkRepository::parties);
         if (parties.isEmpty()) {
             return Result.DONE;
         }
@@ -109,7 +109,7 @@ class SuppliedGoodsWarningListener implements DomainEventListener {
     private void pass(OrganisationId brand, Party supplier, List<SuppliedGoodsWarning> warnings) {
         List<StandInItemMapping> links = unitOfWork.readDatabaseOf(
                 brand,
-                () -> supplyLinkQueries.issuedTo(
+                () -> supplyLinkRepository.issuedTo(
                         supplier.id(), SuppliedGoodsWarning.itemsOf(warnings).refs()));
         List<SuppliedGoodsWarning> theirs = warnings.stream()
                 .map(one -> one.about(standIns(links, one.items())))
@@ -132,7 +132,7 @@ class SuppliedGoodsWarningListener implements DomainEventListener {
                 StandardHoldReasons.SUPPLY_VOIDED.stored(),
                 StandardHoldReasons.ASK_SUPPLIER.stored(),
                 FaultSeverity.MAJOR);
-        return unitOfWork.readDatabaseOf(brand, () -> supplyLinkQueries.voided(supplier.id())).stream()
+        return unitOfWork.readDatabaseOf(brand, () -> supplyLinkRepository.voided(supplier.id())).stream()
                 .map(pairs -> ItemSet.of(pairs.standInRef(), pairs.standInsOf(any -> true)))
                 .reduce(ItemSet::or)
                 .filter(items -> !items.isEmpty())

@@ -48,7 +48,7 @@ class PartRecordWriter {
     private final PartMakerQueries partMakerQueries;
     private final PartRepository partRepository;
     private final RecordCertificateWriter recordCertificateWriter;
-    private final PartRecordCopyQueries partRecordCopyQueries;
+    private final PartRecordCopyRepository partRecordCopyRepository;
 
     @Inject
     PartRecordWriter(
@@ -60,7 +60,7 @@ class PartRecordWriter {
             PartMakerQueries partMakerQueries,
             PartRepository partRepository,
             RecordCertificateWriter recordCertificateWriter,
-            PartRecordCopyQueries partRecordCopyQueries) {
+            PartRecordCopyRepository partRecordCopyRepository) {
         this.partCommissioner = partCommissioner;
         this.reserving = reserving;
         this.clock = clock;
@@ -69,7 +69,7 @@ class PartRecordWriter {
         this.partMakerQueries = partMakerQueries;
         this.partRepository = partRepository;
         this.recordCertificateWriter = recordCertificateWriter;
-        this.partRecordCopyQueries = partRecordCopyQueries;
+        this.partRecordCopyRepository = partRecordCopyRepository;
     }
 
     /** Keeps other transactions of this organisation from writing records until this one ends; it must be the transaction's first read. */
@@ -91,7 +91,7 @@ class PartRecordWriter {
                     .mapToInt(PartMeasurementRecord::last)
                     .max()
                     .orElseThrow();
-            known.addAll(partRecordCopyQueries.registered(new Span(ref, first, last)));
+            known.addAll(partRecordCopyRepository.registered(new Span(ref, first, last)));
         });
         return known;
     }

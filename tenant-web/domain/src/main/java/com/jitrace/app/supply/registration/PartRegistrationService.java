@@ -81,7 +81,7 @@ public class PartRegistrationService {
     private final PartRecordWriter partRecordWriter;
     private final SupplierLotDayRecorder supplierLotDayRecorder;
     private final CurrentUser user;
-    private final PartRecordCopyQueries partRecordCopyQueries;
+    private final PartRecordCopyRepository partRecordCopyRepository;
 
     @Inject
     PartRegistrationService(
@@ -91,14 +91,14 @@ public class PartRegistrationService {
             PartRecordWriter partRecordWriter,
             SupplierLotDayRecorder supplierLotDayRecorder,
             CurrentUser user,
-            PartRecordCopyQueries partRecordCopyQueries) {
+            PartRecordCopyRepository partRecordCopyRepository) {
         this.databases = databases;
         this.partCommissioner = partCommissioner;
         this.partAssignmentChecker = partAssignmentChecker;
         this.partRecordWriter = partRecordWriter;
         this.supplierLotDayRecorder = supplierLotDayRecorder;
         this.user = user;
-        this.partRecordCopyQueries = partRecordCopyQueries;
+        this.partRecordCopyRepository = partRecordCopyRepository;
     }
 
     /**
@@ -219,7 +219,7 @@ public class PartRegistrationService {
     public OptionalInt firstUnregistered(GoodsSelection.Range parts) {
         List<PartRecordWriter.Span> known = databases.inTransaction(
                 user.required().organisation(),
-                () -> partRecordCopyQueries.registered(
+                () -> partRecordCopyRepository.registered(
                         new PartRecordWriter.Span(AsciiColumn.searchValue(parts.ref()), parts.first(), parts.last())));
         BitSet registered = new BitSet();
         known.forEach(span -> registered.set(span.first(), span.last() + 1));

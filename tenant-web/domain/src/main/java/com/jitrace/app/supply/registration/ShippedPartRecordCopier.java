@@ -40,7 +40,7 @@ public class ShippedPartRecordCopier implements PreSubmitDataTransfer {
     private final OrganisationDirectory organisationDirectory;
     private final MediaFileCopier mediaFileCopier;
     private final PartRepository partRepository;
-    private final PartRecordCopyQueries partRecordCopyQueries;
+    private final PartRecordCopyRepository partRecordCopyRepository;
     private final RecordCertificateWriter recordCertificateWriter;
     private final OutboxRepository outboxRepository;
     private final UnitRepository unitRepository;
@@ -51,7 +51,7 @@ public class ShippedPartRecordCopier implements PreSubmitDataTransfer {
             OrganisationDirectory organisationDirectory,
             MediaFileCopier mediaFileCopier,
             PartRepository partRepository,
-            PartRecordCopyQueries partRecordCopyQueries,
+            PartRecordCopyRepository partRecordCopyRepository,
             RecordCertificateWriter recordCertificateWriter,
             OutboxRepository outboxRepository,
             UnitRepository unitRepository) {
@@ -59,7 +59,7 @@ public class ShippedPartRecordCopier implements PreSubmitDataTransfer {
         this.organisationDirectory = organisationDirectory;
         this.mediaFileCopier = mediaFileCopier;
         this.partRepository = partRepository;
-        this.partRecordCopyQueries = partRecordCopyQueries;
+        this.partRecordCopyRepository = partRecordCopyRepository;
         this.recordCertificateWriter = recordCertificateWriter;
         this.outboxRepository = outboxRepository;
         this.unitRepository = unitRepository;
@@ -87,7 +87,7 @@ public class ShippedPartRecordCopier implements PreSubmitDataTransfer {
         List<String> commitments = databases.inTransaction(
                 from,
                 () -> spans.stream()
-                        .flatMap(span -> partRecordCopyQueries.commitments(span).stream())
+                        .flatMap(span -> partRecordCopyRepository.commitments(span).stream())
                         .distinct()
                         .toList());
         List<OrganisationId> others = organisationDirectory.partyById(ship.to()).map(Party::organisation).stream()
@@ -96,24 +96,24 @@ public class ShippedPartRecordCopier implements PreSubmitDataTransfer {
         IntStream.iterate(0, at -> at < commitments.size(), at -> at + RECORDS_MAX)
                 .forEach(at -> {
                     List<String> some = commitments.subList(at, Math.min(commitments.size(), at + RECORDS_MAX));
-                    List<PartRecordCopyQueries.Copy> copies =
-                            databases.inTransaction(from, () -> partRecordCopyQueries.copies(some));
+                    List<PartRecordCopyRepository.Copy> copies =
+                            databases.inTransaction(from, () -> partRecordCopyRepository.copies(some));
                     if (!tenant.equals(from)) {
                         // the files first, so that a visible record always has its certificate
                         certificates(copies).forEach(hash -> share(from, tenant, hash));
                         databases.inTransaction(tenant, () -> {
                             recordCertificateWriter.add(copies.stream()
-                                    .map(PartRecordCopyQueries.Copy::record)
+                                    .map(PartRecordCopyRepository.Copy::record)
                                     .toList());
-                            return partRecordCopyQueries.keep(copies, true);
+                            return partRecordCopyRepository.keep(copies, true);
                         });
                     }
                     others.forEach(
-                            other -> databases.inTransaction(other, () -> partRecordCopyQueries.keep(copies, false)));
+                            other -> databases.inTransaction(other, () -> partRecordCopyRepository.keep(copies, false)));
                 });
     }
 
-    private static Set<String> certificates(List<PartRecordCopyQueries.Copy> copies) {
+    private static Set<String> certificates(List<PartRecordCopyRepository.Copy> copies) {
         return copies.stream()
                 .map(copy -> copy.record().certificate())
                 .filter(hash -> !hash.isEmpty())

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.BrandOwnKeyOnChain;
+import com.jitrace.app.sync.readmodel.OwnKeyChainStateRepository;
 import com.jitrace.chain.entry.CountersignStatement;
 import com.jitrace.chain.entry.OwnKeyChangeStatement;
 import com.jitrace.chain.entry.Statement;
@@ -31,7 +31,7 @@ public class PendingCountersignatureService {
     private final EventPublisher eventPublisher;
     private final Clock clock;
     private final OutboxRepository outboxRepository;
-    private final BrandOwnKeyOnChain brandOwnKeyOnChain;
+    private final OwnKeyChainStateRepository ownKeyChainStateRepository;
 
     @Inject
     PendingCountersignatureService(
@@ -40,19 +40,19 @@ public class PendingCountersignatureService {
             EventPublisher eventPublisher,
             Clock clock,
             OutboxRepository outboxRepository,
-            BrandOwnKeyOnChain brandOwnKeyOnChain) {
+            OwnKeyChainStateRepository ownKeyChainStateRepository) {
         this.databases = databases;
         this.outbox = outbox;
         this.eventPublisher = eventPublisher;
         this.clock = clock;
         this.outboxRepository = outboxRepository;
-        this.brandOwnKeyOnChain = brandOwnKeyOnChain;
+        this.ownKeyChainStateRepository = ownKeyChainStateRepository;
     }
 
     /** Holds those that the chain would refuse without a countersignature, and returns the others. */
     List<OutboxRepository.Decision> holdWhereNeeded(List<OutboxRepository.Decision> decisions) {
         if (decisions.stream().noneMatch(PendingCountersignatureService::lacksCountersignature)
-                || brandOwnKeyOnChain.at(clock.millis()).pub().isEmpty()) {
+                || ownKeyChainStateRepository.at(clock.millis()).pub().isEmpty()) {
             return decisions;
         }
         decisions.stream()

@@ -1,6 +1,6 @@
 package com.jitrace.app.sync.projection;
 
-import com.jitrace.app.sync.readmodel.BrandOwnKeyOnChain;
+import com.jitrace.app.sync.readmodel.OwnKeyChainStateRepository;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
@@ -66,14 +66,14 @@ final class BlockProjector {
     private final BlockChanges rows;
 
     private final ProjectionRepository projectionRepository;
-    private final BrandOwnKeyOnChain brandOwnKeyOnChain;
+    private final OwnKeyChainStateRepository ownKeyChainStateRepository;
     private final PartQueries partQueries;
     private final UnitRepository unitRepository;
 
     BlockProjector(
             BlockChanges.Factory blockRowsFactory,
             ProjectionRepository projectionRepository,
-            BrandOwnKeyOnChain brandOwnKeyOnChain,
+            OwnKeyChainStateRepository ownKeyChainStateRepository,
             PartQueries partQueries,
             UnitRepository unitRepository,
             ReadModelQueries readModelQueries,
@@ -81,7 +81,7 @@ final class BlockProjector {
             BlockEntrySlice block,
             SaleTimes saleTimes) {
         this.projectionRepository = projectionRepository;
-        this.brandOwnKeyOnChain = brandOwnKeyOnChain;
+        this.ownKeyChainStateRepository = ownKeyChainStateRepository;
         this.partQueries = partQueries;
         this.unitRepository = unitRepository;
 
@@ -230,7 +230,7 @@ final class BlockProjector {
                 seen.about(change.brand());
                 if (slice.own().contains(change.brand())) {
                     seen.concerned();
-                    brandOwnKeyOnChain.apply(change, block.time());
+                    ownKeyChainStateRepository.apply(change, block.time());
                 }
             }
         }
@@ -364,7 +364,7 @@ final class BlockProjector {
     static class Factory {
         private final BlockChanges.Factory blockRowsFactory;
         private final ProjectionRepository projectionRepository;
-        private final BrandOwnKeyOnChain brandOwnKeyOnChain;
+        private final OwnKeyChainStateRepository ownKeyChainStateRepository;
         private final PartQueries partQueries;
         private final UnitRepository unitRepository;
 
@@ -372,12 +372,12 @@ final class BlockProjector {
         Factory(
                 BlockChanges.Factory blockRowsFactory,
                 ProjectionRepository projectionRepository,
-                BrandOwnKeyOnChain brandOwnKeyOnChain,
+                OwnKeyChainStateRepository ownKeyChainStateRepository,
                 PartQueries partQueries,
                 UnitRepository unitRepository) {
             this.blockRowsFactory = blockRowsFactory;
             this.projectionRepository = projectionRepository;
-            this.brandOwnKeyOnChain = brandOwnKeyOnChain;
+            this.ownKeyChainStateRepository = ownKeyChainStateRepository;
             this.partQueries = partQueries;
             this.unitRepository = unitRepository;
         }
@@ -387,7 +387,7 @@ final class BlockProjector {
             return new BlockProjector(
                     blockRowsFactory,
                     projectionRepository,
-                    brandOwnKeyOnChain,
+                    ownKeyChainStateRepository,
                     partQueries,
                     unitRepository,
                     readModelQueries,

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** Licences, authorisations and the state of the brand's own key, as the chain has them. */
+/** Licences and authorisations, as the chain has them. */
 @Dependent
 public class LicenceAndAuthorisationQueries {
     /** What a cached query of authorisations depends on. */
@@ -84,18 +84,5 @@ public class LicenceAndAuthorisationQueries {
 
     public Optional<CertifiedAuthorisation> findAuthorisation(String id) {
         return Optional.ofNullable(session.find(CertifiedAuthorisation.class, id));
-    }
-
-    void storeOwnKey(String brand, String state) {
-        Sql.of(
-                        "INSERT INTO rm_own_key (brand, state) VALUES (?, ?) ON DUPLICATE KEY UPDATE state = ?",
-                        brand,
-                        state,
-                        state)
-                .execute(session);
-    }
-
-    Optional<String> ownKeyState() {
-        return Sql.of("SELECT state FROM rm_own_key").texts(session).stream().findFirst();
     }
 }

@@ -166,7 +166,7 @@ class MasterKeyRotationTest {
                                 APPLICATION.the(OrganisationKeyRepository.class)),
                         new SecretSealer(key, new SecureRandom()),
                         APPLICATION.clock(),
-                        APPLICATION.the(MasterKeyUsageQueries.class))
+                        APPLICATION.the(MasterKeyUsageRepository.class))
                 .finish(file, () -> List.of(brand.id()));
     }
 

@@ -7,7 +7,7 @@ import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.selection.ItemSet;
-import com.jitrace.app.goods.supplied.SupplyLinkQueries;
+import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -21,12 +21,12 @@ import java.util.List;
 @ApplicationScoped
 class SuppliedGoodsRule implements MovementRule {
     private final Databases databases;
-    private final SupplyLinkQueries supplyLinkQueries;
+    private final SupplyLinkRepository supplyLinkRepository;
 
     @Inject
-    SuppliedGoodsRule(Databases databases, SupplyLinkQueries supplyLinkQueries) {
+    SuppliedGoodsRule(Databases databases, SupplyLinkRepository supplyLinkRepository) {
         this.databases = databases;
-        this.supplyLinkQueries = supplyLinkQueries;
+        this.supplyLinkRepository = supplyLinkRepository;
     }
 
     @Override
@@ -51,7 +51,7 @@ class SuppliedGoodsRule implements MovementRule {
         ItemStateRun.Span span = new ItemStateRun.Span(
                 items.ranges().ranges().getFirst().first(), items.ranges().last());
         return ItemSet.of(
-                        items.batch(), databases.readOnly(brand, () -> supplyLinkQueries.supplied(items.batch(), span)))
+                        items.batch(), databases.readOnly(brand, () -> supplyLinkRepository.supplied(items.batch(), span)))
                 .and(ItemSet.ofItems(List.of(items)));
     }
 }

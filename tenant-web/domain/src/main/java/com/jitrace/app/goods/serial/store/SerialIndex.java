@@ -4,7 +4,7 @@ import com.jitrace.app.goods.serial.AuthorisedProducers;
 import com.jitrace.app.goods.serial.LabelLink;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.SerialAdoption;
-import com.jitrace.app.goods.supplied.SupplyLinkQueries;
+import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -49,7 +49,7 @@ public class SerialIndex {
     private final SerialAdoptionRepository serialAdoptionRepository;
     private final SerialIndexRepository serialIndexRepository;
     private final LinkedCodeRepository linkedCodeRepository;
-    private final SupplyLinkQueries supplyLinkQueries;
+    private final SupplyLinkRepository supplyLinkRepository;
     private final ItemRunTableRepository itemRunTableRepository;
 
     @Inject
@@ -63,7 +63,7 @@ public class SerialIndex {
             SerialAdoptionRepository serialAdoptionRepository,
             SerialIndexRepository serialIndexRepository,
             LinkedCodeRepository linkedCodeRepository,
-            SupplyLinkQueries supplyLinkQueries,
+            SupplyLinkRepository supplyLinkRepository,
             ItemRunTableRepository itemRunTableRepository) {
         this.linkedCodeRepository = linkedCodeRepository;
         this.databases = databases;
@@ -74,7 +74,7 @@ public class SerialIndex {
         this.clock = clock;
         this.serialAdoptionRepository = serialAdoptionRepository;
         this.serialIndexRepository = serialIndexRepository;
-        this.supplyLinkQueries = supplyLinkQueries;
+        this.supplyLinkRepository = supplyLinkRepository;
         this.itemRunTableRepository = itemRunTableRepository;
     }
 
@@ -227,7 +227,7 @@ public class SerialIndex {
     /** Whether this organisation has supplied the item, and its maker has voided that. */
     public boolean isOfVoidedSupply(OrganisationId self, OrganisationId maker, String ref, int index) {
         List<String> parties = organisationDirectory.partyIds(self);
-        return databases.readOnly(maker, () -> supplyLinkQueries.isVoided(parties, ref, index));
+        return databases.readOnly(maker, () -> supplyLinkRepository.isVoided(parties, ref, index));
     }
 
     private ItemState state(OrganisationId reader, AdoptedItem item) {
@@ -246,7 +246,7 @@ public class SerialIndex {
         OtherItems any = databases.readOnly(
                 brand,
                 () -> new OtherItems(
-                        cache.get(SupplyLinkQueries.ANY, List.of(ref), () -> serialIndexRepository.hasSupplyLinks(ref)),
+                        cache.get(SupplyLinkRepository.ANY, List.of(ref), () -> serialIndexRepository.hasSupplyLinks(ref)),
                         linkedCodeRepository.hasCodes(ref)));
         return new OtherItems(
                 any.standIns()

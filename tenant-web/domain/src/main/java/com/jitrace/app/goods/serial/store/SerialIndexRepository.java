@@ -3,7 +3,7 @@ package com.jitrace.app.goods.serial.store;
 import com.jitrace.app.goods.serial.LabelLink;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.SerialAdoption;
-import com.jitrace.app.goods.supplied.SupplyLinkQueries;
+import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -259,6 +259,6 @@ public class SerialIndexRepository {
     }
 
     boolean hasSupplyLinks(String ref) {
-        return Sql.of("SELECT ?", SupplyLinkQueries.anyOf(ref)).number(session) == 1;
+        return Sql.of("SELECT ?", SupplyLinkRepository.anyOf(ref)).number(session) == 1;
     }
 }

@@ -14,14 +14,14 @@ import org.hibernate.Session;
 
 /** The pairings of a brand's items, in the caller's transaction on its database. A party is the sender's at the customer. */
 @Dependent
-public class SupplyLinkQueries {
+public class SupplyLinkRepository {
     public static final List<String> TABLES = List.of("supply_link");
     public static final QueryCache.Query<Boolean> ANY = new QueryCache.Query<>("supply_link");
 
     private final Session session;
 
     @Inject
-    SupplyLinkQueries(Session session) {
+    SupplyLinkRepository(Session session) {
         this.session = session;
     }
 

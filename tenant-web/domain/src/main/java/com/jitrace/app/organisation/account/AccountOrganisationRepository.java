@@ -12,12 +12,12 @@ import org.hibernate.Session;
 
 /** What the control database holds around accounts: their organisations, factors and grants. */
 @Dependent
-class AccountOrganisationQueries {
+class AccountOrganisationRepository {
 
     private final Session session;
 
     @Inject
-    AccountOrganisationQueries(Session session) {
+    AccountOrganisationRepository(Session session) {
         this.session = session;
     }
 

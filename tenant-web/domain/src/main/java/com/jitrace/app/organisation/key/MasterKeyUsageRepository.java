@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** Finds everything in the control database that depends on the key encryption key. */
+/** Finds everything in the control database that depends on the key encryption key, and seals it anew. */
 @Dependent
-class MasterKeyUsageQueries {
+class MasterKeyUsageRepository {
     private static final int ROWS_PER_TRANSACTION_MAX = 500;
 
     record Row(String key, String name, String sealed) {}
@@ -17,7 +17,7 @@ class MasterKeyUsageQueries {
     private final Session session;
 
     @Inject
-    MasterKeyUsageQueries(Session session) {
+    MasterKeyUsageRepository(Session session) {
         this.session = session;
     }
 

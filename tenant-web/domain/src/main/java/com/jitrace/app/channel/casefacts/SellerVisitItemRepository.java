@@ -10,12 +10,12 @@ import org.hibernate.Session;
 
 /** The items that a person of the brand bought or scanned at a seller, in the caller's transaction on the brand's database. */
 @Dependent
-public class SellerVisitItemQueries {
+public class SellerVisitItemRepository {
     private final Session session;
     private final AlertItemShipmentQueries alertItemShipmentQueries;
 
     @Inject
-    SellerVisitItemQueries(Session session, AlertItemShipmentQueries alertItemShipmentQueries) {
+    SellerVisitItemRepository(Session session, AlertItemShipmentQueries alertItemShipmentQueries) {
         this.session = session;
         this.alertItemShipmentQueries = alertItemShipmentQueries;
     }

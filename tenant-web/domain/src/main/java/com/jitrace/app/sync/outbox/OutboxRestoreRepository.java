@@ -11,7 +11,7 @@ import org.hibernate.Session;
 
 /** Makes a restored outbox agree with a newer chain, in the caller's transaction. */
 @Dependent
-public class OutboxRestoreQueries {
+public class OutboxRestoreRepository {
     /** A batch with the height and the time of its block. */
     public record Certified(CertifiedBlock.Batch batch, long height, long time) {}
 
@@ -21,7 +21,7 @@ public class OutboxRestoreQueries {
     private final OutboxRepository outboxRepository;
 
     @Inject
-    OutboxRestoreQueries(Session session, OutboxRepository outboxRepository) {
+    OutboxRestoreRepository(Session session, OutboxRepository outboxRepository) {
         this.session = session;
         this.outboxRepository = outboxRepository;
     }

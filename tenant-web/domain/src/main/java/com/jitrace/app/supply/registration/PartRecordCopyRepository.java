@@ -12,7 +12,7 @@ import org.hibernate.Session;
 
 /** Reads makers' records, and copies them from one database to another. */
 @Dependent
-class PartRecordCopyQueries {
+class PartRecordCopyRepository {
     /** A record with the openings of its sealed values. */
     record Copy(StoredPartRecord record, List<ConfidentialValueOpening> seals) {}
 
@@ -20,7 +20,7 @@ class PartRecordCopyQueries {
     private final PartRepository partRepository;
 
     @Inject
-    PartRecordCopyQueries(Session session, PartRepository partRepository) {
+    PartRecordCopyRepository(Session session, PartRepository partRepository) {
         this.session = session;
         this.partRepository = partRepository;
     }

@@ -9,16 +9,16 @@ import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
-/** Finds the deliveries that a brand has confirmed, in the caller's transaction on its database. */
+/** Stores and finds the deliveries that a brand has confirmed, in the caller's transaction on its database. */
 @ApplicationScoped
-public class DeliveryConfirmationQueries {
+public class DeliveryConfirmationRepository {
     private static final QueryCache.Query<Long> LAST = new QueryCache.Query<>(DeliveryStateQueries.CONFIRMATIONS);
 
     private final QueryCache cache;
     private final Session session;
 
     @Inject
-    DeliveryConfirmationQueries(QueryCache cache, Session session) {
+    DeliveryConfirmationRepository(QueryCache cache, Session session) {
         this.cache = cache;
         this.session = session;
     }

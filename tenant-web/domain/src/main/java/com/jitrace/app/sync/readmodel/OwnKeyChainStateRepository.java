@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.OwnKeyChainState;
 import com.jitrace.chain.entry.OwnKeyChangeStatement;
@@ -7,16 +8,16 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import org.hibernate.Session;
 
-/** The own key of the brand in whose database the session works. */
+/** The state of a brand's own key as the chain has it, in the brand's open database. */
 @Dependent
-public class BrandOwnKeyOnChain {
-
-    private final LicenceAndAuthorisationQueries licenceAndAuthorisationQueries;
+public class OwnKeyChainStateRepository {
+    private final Session session;
 
     @Inject
-    BrandOwnKeyOnChain(LicenceAndAuthorisationQueries licenceAndAuthorisationQueries) {
-        this.licenceAndAuthorisationQueries = licenceAndAuthorisationQueries;
+    OwnKeyChainStateRepository(Session session) {
+        this.session = session;
     }
 
     public OwnKeyChainState at(long time) {
@@ -27,10 +28,10 @@ public class BrandOwnKeyOnChain {
 
     public void apply(OwnKeyChangeStatement change, long blockTime) {
         String state = at(blockTime).after(change, blockTime).json().toString();
-        licenceAndAuthorisationQueries.storeOwnKey(change.brand(), state);
+        Sql.of("INSERT INTO rm_own_key (brand, state) VALUES (?, ?) ON DUPLICATE KEY UPDATE state = ?", change.brand(), state, state).execute(session);
     }
 
     private Optional<String> stored() {
-        return licenceAndAuthorisationQueries.ownKeyState();
+        return Sql.of("SELECT state FROM rm_own_key").texts(session).stream().findFirst();
     }
 }
