@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.background.Backoff;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.mail.MailLane;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.Dependent;
@@ -79,6 +80,17 @@ class OwnerMessageRepository {
         return Math.min(firstDueAt(State.WAITING), firstDueAt(State.QUEUED));
     }
 
+    boolean isAnyHeldBy(Set<String> nodes) {
+        return !nodes.isEmpty() && !Sql.of("SELECT lease_holder FROM owner_message WHERE lease_holder IN (?) LIMIT 1", nodes).texts(session).isEmpty();
+    }
+
+    /** Makes the messages due again that these web nodes were sending. */
+    void takeBackFrom(Set<String> silentNodes, long now) {
+        if (isAnyHeldBy(silentNodes)) {
+            Sql.of("UPDATE owner_message SET lease_holder = NULL, due_at = ? WHERE lease_holder IN (?)", now, silentNodes).execute(session);
+        }
+    }
+
     private long firstDueAt(State state) {
         return Sql.of(
                         "SELECT COALESCE(MIN(due_at), ?) FROM owner_message WHERE state = ?",
@@ -92,7 +104,7 @@ class OwnerMessageRepository {
      *
      * @param room in the mail queue; further letters stay here, where an erased address or a lifted recall still stops them
      */
-    List<DueOwnerMessage> take(long now, Map<MailLane, Long> room) {
+    List<DueOwnerMessage> take(WebNode node, long now, Map<MailLane, Long> room) {
         Set<Row> rows = new LinkedHashSet<>(dueInLane(now, NO_LANE, ROUND_ROWS_MAX));
         room.forEach((lane, letters) -> rows.addAll(dueInLane(now, lane.name(), Math.min(letters, ROUND_ROWS_MAX))));
         if (rows.isEmpty()) {
@@ -105,7 +117,7 @@ class OwnerMessageRepository {
         Map<Long, OwnerContact> contacts = ownerContactRepository.ofRecipients(recipients).stream()
                 .collect(Collectors.toMap(OwnerContact::id, contact -> contact));
         rows.addAll(due(now, Sql.of("AND contact_id IN (?)", contacts.keySet())));
-        change(rows.stream().map(Row::id).toList(), Sql.of("due_at = ?", WorkKind.OWNER_MESSAGES.leaseEnd(now)));
+        change(rows.stream().map(Row::id).toList(), Sql.of("lease_holder = ?, due_at = ?", node.id(), WorkKind.OWNER_MESSAGES.leaseEnd(now)));
 
         Map<List<Object>, DueOwnerMessage> messages = new LinkedHashMap<>();
         List<Long> unwanted = new ArrayList<>();
@@ -121,7 +133,7 @@ class OwnerMessageRepository {
                 message.contacts().add(contact);
             }
         }
-        change(unwanted, Sql.of("state = 'FAILED'"));
+        change(unwanted, Sql.of("state = 'FAILED', lease_holder = NULL"));
         return List.copyOf(messages.values());
     }
 
@@ -178,7 +190,7 @@ class OwnerMessageRepository {
         change(
                 rowsOf(messages),
                 Sql.of(
-                        "due_at = ?, state = IF(created_at < ?, 'FAILED', state)",
+                        "lease_holder = NULL, due_at = ?, state = IF(created_at < ?, 'FAILED', state)",
                         afterPause(BACKOFF, now),
                         now - TRIED_FOR.toMillis()));
     }

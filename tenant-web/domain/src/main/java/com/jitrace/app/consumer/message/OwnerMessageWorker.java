@@ -3,6 +3,7 @@ package com.jitrace.app.consumer.message;
 import com.jitrace.app.consumer.push.PushResult;
 import com.jitrace.app.consumer.push.PushSender;
 import com.jitrace.app.organisation.background.BackgroundWork;
+import com.jitrace.app.organisation.background.HeartbeatWorker;
 import com.jitrace.app.organisation.background.NextWorkTurn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
@@ -10,6 +11,7 @@ import com.jitrace.app.organisation.background.WorkTurn;
 import com.jitrace.app.organisation.mail.MailLane;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -30,6 +32,8 @@ public class OwnerMessageWorker implements BackgroundWork, ScheduledTask {
     private final WorkRunner runner;
     private final OwnerContactRepository ownerContactRepository;
     private final OwnerMessageRepository ownerMessageRepository;
+    private final WebNode webNode;
+    private final HeartbeatWorker heartbeatWorker;
 
     @Inject
     OwnerMessageWorker(
@@ -40,7 +44,7 @@ public class OwnerMessageWorker implements BackgroundWork, ScheduledTask {
             Clock clock,
             WorkRunner runner,
             OwnerContactRepository ownerContactRepository,
-            OwnerMessageRepository ownerMessageRepository) {
+            OwnerMessageRepository ownerMessageRepository, WebNode webNode, HeartbeatWorker heartbeatWorker) {
         this.databases = databases;
         this.ownerMessageWording = ownerMessageWording;
         this.push = push;
@@ -49,6 +53,8 @@ public class OwnerMessageWorker implements BackgroundWork, ScheduledTask {
         this.runner = runner;
         this.ownerContactRepository = ownerContactRepository;
         this.ownerMessageRepository = ownerMessageRepository;
+        this.webNode = webNode;
+        this.heartbeatWorker = heartbeatWorker;
     }
 
     @Override
@@ -58,7 +64,7 @@ public class OwnerMessageWorker implements BackgroundWork, ScheduledTask {
 
     @Override
     public Schedule schedule(OrganisationId brand) {
-        return look -> ownerMessageRepository.firstDueAt();
+        return look -> ownerMessageRepository.isAnyHeldBy(heartbeatWorker.silentNodes()) ? 0 : ownerMessageRepository.firstDueAt();
     }
 
     @Override
@@ -80,7 +86,10 @@ public class OwnerMessageWorker implements BackgroundWork, ScheduledTask {
         boolean checked = checkLetters(brand);
         Map<MailLane, Long> room = ownerMailSender.room(brand);
         List<DueOwnerMessage> due =
-                databases.inTransaction(brand, () -> ownerMessageRepository.take(clock.millis(), room));
+                databases.inTransaction(brand, () -> {
+            ownerMessageRepository.takeBackFrom(heartbeatWorker.silentNodes(), clock.millis());
+            return ownerMessageRepository.take(webNode, clock.millis(), room);
+        });
         List<OwnerMessageText> worded = ownerMessageWording.word(brand, due);
         List<OwnerMessageText> letters = ownerMailSender.isOpen() ? by(OwnerContact.Medium.MAIL, worded) : List.of();
         if (!letters.isEmpty()) {

@@ -15,10 +15,12 @@ import com.jitrace.app.consumer.push.TestPushService.Device;
 import com.jitrace.app.consumer.service.AfterSalesRefusal;
 import com.jitrace.app.consumer.service.ItemServiceBookEntry;
 import com.jitrace.app.consumer.service.ServiceBookService;
+import com.jitrace.app.organisation.background.TestHeartbeats;
 import com.jitrace.app.organisation.mail.MailLane;
 import com.jitrace.app.organisation.mail.SmtpServer;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.supply.recall.RecallService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
@@ -117,9 +119,10 @@ class OwnerMessagesTest {
     }
 
     @Test
-    void whatADeadServerHadTakenIsSentLaterUnlessTheRecallWasLifted() throws Exception {
+    void whatADeadServerHadTakenIsSentBeforeItsLeaseEndsUnlessTheRecallWasLifted() throws Exception {
         Device phone = messages.phoneOf(Language.ENGLISH, owner);
         Device lifted = messages.phoneOf(Language.ENGLISH, ownerOf(1));
+        WebNode dead = new WebNode("d1".repeat(16));
         messages.approve(messages.askToRecall(items(0, 0)));
         APPLICATION.clock().move(Duration.ofSeconds(5));
         messages.approve(messages.askToRecall(items(1, 1)));
@@ -129,11 +132,12 @@ class OwnerMessagesTest {
                         channel.brand().id(),
                         () -> APPLICATION
                                 .the(OwnerMessageRepository.class)
-                                .take(APPLICATION.clock().millis(), Map.of()));
+                                .take(dead, APPLICATION.clock().millis(), Map.of()));
         messages.send();
         assertThat(phone.take()).isEmpty();
         lift(items(1, 1));
-        messages.sendAfter(Duration.ofMinutes(4));
+        TestHeartbeats.watchDie(dead);
+        messages.sendAfter(Duration.ZERO);
         assertThat(phone.take()).hasSize(1);
         assertThat(lifted.take()).isEmpty();
     }
@@ -234,7 +238,7 @@ class OwnerMessagesTest {
                         channel.brand().id(),
                         () -> APPLICATION
                                 .the(OwnerMessageRepository.class)
-                                .take(APPLICATION.clock().millis(), Map.of(MailLane.RECALL, 1L, MailLane.NEWS, 9L)));
+                                .take(APPLICATION.the(WebNode.class), APPLICATION.clock().millis(), Map.of(MailLane.RECALL, 1L, MailLane.NEWS, 9L)));
         assertThat(taken)
                 .extracting(message -> message.to().medium())
                 .containsExactlyInAnyOrder(OwnerContact.Medium.PUSH, OwnerContact.Medium.MAIL);
