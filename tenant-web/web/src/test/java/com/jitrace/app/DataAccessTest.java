@@ -55,7 +55,9 @@ class DataAccessTest {
     @Test
     void queryClassesOnlyRead() {
         noClasses()
-                .that(DescribedPredicate.describe("are query classes", (JavaClass type) -> outermostName(type).endsWith("Queries")))
+                .that(DescribedPredicate.describe(
+                        "are query classes",
+                        (JavaClass type) -> outermostName(type).endsWith("Queries")))
                 .should()
                 .callMethodWhere(DescribedPredicate.describe("writes rows", DataAccessTest::writesRows))
                 .because("a class that changes a table is its repository")

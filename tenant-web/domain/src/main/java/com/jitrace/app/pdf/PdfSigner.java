@@ -4,12 +4,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Date;
 import java.util.GregorianCalendar;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.interactive.digitalsignature.PDSignature;
@@ -86,8 +85,8 @@ public final class PdfSigner {
     private byte[] cms(byte[] content) throws IOException {
         try {
             X509CertificateHolder certificate = certificate();
-            SigningCertificateV2 bound = new SigningCertificateV2(
-                    new ESSCertIDv2(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded())));
+            SigningCertificateV2 bound =
+                    new SigningCertificateV2(new ESSCertIDv2(DigestUtils.sha256(certificate.getEncoded())));
             CMSSignedDataGenerator cms = new CMSSignedDataGenerator();
             cms.addCertificate(certificate);
             cms.addSignerInfoGenerator(new SignerInfoGeneratorBuilder(new BcDigestCalculatorProvider())
@@ -97,7 +96,7 @@ public final class PdfSigner {
                             .add(PKCSObjectIdentifiers.id_aa_signingCertificateV2, bound))
                     .build(signer(), certificate));
             return cms.generate(new CMSProcessableByteArray(content)).getEncoded("DER");
-        } catch (CMSException | OperatorCreationException | GeneralSecurityException e) {
+        } catch (CMSException | OperatorCreationException e) {
             throw new IOException("the PDF could not be signed", e);
         }
     }

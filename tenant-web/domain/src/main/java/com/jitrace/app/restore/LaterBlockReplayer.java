@@ -135,8 +135,8 @@ class LaterBlockReplayer {
         }
 
         private void finishDecisions(OrganisationId organisation, Certified certified) {
-            List<OpenDecision> before =
-                    open.computeIfAbsent(organisation, first -> databases.readOnly(first, outboxRestoreRepository::open));
+            List<OpenDecision> before = open.computeIfAbsent(
+                    organisation, first -> databases.readOnly(first, outboxRestoreRepository::open));
             if (!before.isEmpty()) {
                 open.put(
                         organisation,

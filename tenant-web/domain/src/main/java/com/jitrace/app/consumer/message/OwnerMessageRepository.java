@@ -81,13 +81,20 @@ class OwnerMessageRepository {
     }
 
     boolean isAnyHeldBy(Set<String> nodes) {
-        return !nodes.isEmpty() && !Sql.of("SELECT lease_holder FROM owner_message WHERE lease_holder IN (?) LIMIT 1", nodes).texts(session).isEmpty();
+        return !nodes.isEmpty()
+                && !Sql.of("SELECT lease_holder FROM owner_message WHERE lease_holder IN (?) LIMIT 1", nodes)
+                        .texts(session)
+                        .isEmpty();
     }
 
     /** Makes the messages due again that these web nodes were sending. */
     void takeBackFrom(Set<String> silentNodes, long now) {
         if (isAnyHeldBy(silentNodes)) {
-            Sql.of("UPDATE owner_message SET lease_holder = NULL, due_at = ? WHERE lease_holder IN (?)", now, silentNodes).execute(session);
+            Sql.of(
+                            "UPDATE owner_message SET lease_holder = NULL, due_at = ? WHERE lease_holder IN (?)",
+                            now,
+                            silentNodes)
+                    .execute(session);
         }
     }
 
@@ -117,7 +124,9 @@ class OwnerMessageRepository {
         Map<Long, OwnerContact> contacts = ownerContactRepository.ofRecipients(recipients).stream()
                 .collect(Collectors.toMap(OwnerContact::id, contact -> contact));
         rows.addAll(due(now, Sql.of("AND contact_id IN (?)", contacts.keySet())));
-        change(rows.stream().map(Row::id).toList(), Sql.of("lease_holder = ?, due_at = ?", node.id(), WorkKind.OWNER_MESSAGES.leaseEnd(now)));
+        change(
+                rows.stream().map(Row::id).toList(),
+                Sql.of("lease_holder = ?, due_at = ?", node.id(), WorkKind.OWNER_MESSAGES.leaseEnd(now)));
 
         Map<List<Object>, DueOwnerMessage> messages = new LinkedHashMap<>();
         List<Long> unwanted = new ArrayList<>();

@@ -44,7 +44,9 @@ public class OwnerMessageWorker implements BackgroundWork, ScheduledTask {
             Clock clock,
             WorkRunner runner,
             OwnerContactRepository ownerContactRepository,
-            OwnerMessageRepository ownerMessageRepository, WebNode webNode, HeartbeatWorker heartbeatWorker) {
+            OwnerMessageRepository ownerMessageRepository,
+            WebNode webNode,
+            HeartbeatWorker heartbeatWorker) {
         this.databases = databases;
         this.ownerMessageWording = ownerMessageWording;
         this.push = push;
@@ -64,7 +66,9 @@ public class OwnerMessageWorker implements BackgroundWork, ScheduledTask {
 
     @Override
     public Schedule schedule(OrganisationId brand) {
-        return look -> ownerMessageRepository.isAnyHeldBy(heartbeatWorker.silentNodes()) ? 0 : ownerMessageRepository.firstDueAt();
+        return look -> ownerMessageRepository.isAnyHeldBy(heartbeatWorker.silentNodes())
+                ? 0
+                : ownerMessageRepository.firstDueAt();
     }
 
     @Override
@@ -85,8 +89,7 @@ public class OwnerMessageWorker implements BackgroundWork, ScheduledTask {
         OrganisationId brand = turn.organisation();
         boolean checked = checkLetters(brand);
         Map<MailLane, Long> room = ownerMailSender.room(brand);
-        List<DueOwnerMessage> due =
-                databases.inTransaction(brand, () -> {
+        List<DueOwnerMessage> due = databases.inTransaction(brand, () -> {
             ownerMessageRepository.takeBackFrom(heartbeatWorker.silentNodes(), clock.millis());
             return ownerMessageRepository.take(webNode, clock.millis(), room);
         });

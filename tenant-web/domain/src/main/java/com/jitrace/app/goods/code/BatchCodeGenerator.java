@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.OptionalInt;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.generators.HKDFBytesGenerator;
 import org.bouncycastle.crypto.params.HKDFParameters;
@@ -47,7 +48,7 @@ final class BatchCodeGenerator {
         this.cipher = new CodeBodyCipher(derive(batchKey, ref, "ff1"), tweak);
         this.saltMac = mac(derive(batchKey, ref, "salt"));
         this.claimMac = mac(derive(batchKey, ref, "claim"));
-        this.sha256 = sha256();
+        this.sha256 = DigestUtils.getSha256Digest();
     }
 
     Gtin gtin() {
@@ -153,14 +154,6 @@ final class BatchCodeGenerator {
             Mac mac = Mac.getInstance("HmacSHA256");
             mac.init(new SecretKeySpec(key, "HmacSHA256"));
             return mac;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }

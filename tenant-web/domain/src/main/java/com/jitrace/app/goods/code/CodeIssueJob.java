@@ -135,7 +135,8 @@ public class CodeIssueJob implements JobHandler {
      * Completes a batch that the chain has and a restored database lacks; repeatable. False if its codes cannot be found, because an earlier release
      * gave it a random key.
      */
-    public boolean recover(OrganisationId brand, OutboxRestoreRepository.Certified certified, IssueCodesStatement issue) {
+    public boolean recover(
+            OrganisationId brand, OutboxRestoreRepository.Certified certified, IssueCodesStatement issue) {
         Optional<CodeBatch> found = databases.inTransaction(
                 brand,
                 () -> codeBatchRepository.find(issue.batch()).or(() -> withDerivedKey(brand, issue, certified.time())));

@@ -10,7 +10,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.function.IntConsumer;
@@ -20,6 +19,7 @@ import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** Writes a run of labels as a ZIP of files, one after the other, with a manifest and a preview. */
 public record LabelArchive(LabelPrintCheck.Printable proof, LabelFormat format, int labelsPerFileMax) {
@@ -71,15 +71,11 @@ public record LabelArchive(LabelPrintCheck.Printable proof, LabelFormat format, 
 
     private String writeHashed(Stream<LabelItemData> items, LabelTypesetter typesetter, OutputStream out)
             throws IOException {
-        try {
-            MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-            OutputStream hashed = new BufferedOutputStream(new DigestOutputStream(out, sha256));
-            new LabelFileWriter(proof.layout(), typesetter).write(format, items, hashed);
-            hashed.flush();
-            return HexFormat.of().formatHex(sha256.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        MessageDigest sha256 = DigestUtils.getSha256Digest();
+        OutputStream hashed = new BufferedOutputStream(new DigestOutputStream(out, sha256));
+        new LabelFileWriter(proof.layout(), typesetter).write(format, items, hashed);
+        hashed.flush();
+        return HexFormat.of().formatHex(sha256.digest());
     }
 
     private JsonObjectBuilder settings() {

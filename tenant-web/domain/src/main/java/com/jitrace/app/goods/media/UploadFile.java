@@ -7,8 +7,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * An upload in a temporary file that only this process's user can read. It is never completely in memory, and is deleted by {@link #close}.
@@ -24,7 +24,7 @@ record UploadFile(Path file, long bytes, String hash) implements AutoCloseable {
         Path file = create();
         boolean whole = false;
         try (OutputStream out = Files.newOutputStream(file)) {
-            MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
+            MessageDigest sha256 = DigestUtils.getSha256Digest();
             byte[] chunk = new byte[CHUNK_BYTES];
             long bytes = 0;
             for (int count = upload.read(chunk); count >= 0 && bytes <= bytesMax; count = upload.read(chunk)) {
@@ -36,8 +36,6 @@ record UploadFile(Path file, long bytes, String hash) implements AutoCloseable {
             return new UploadFile(file, bytes, HexFormat.of().formatHex(sha256.digest()));
         } catch (IOException e) {
             throw new UncheckedIOException("an upload did not come to its end", e);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JDK has SHA-256", impossible);
         } finally {
             if (!whole) {
                 delete(file);

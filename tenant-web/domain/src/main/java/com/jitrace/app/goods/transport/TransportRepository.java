@@ -22,7 +22,10 @@ public interface TransportRepository {
 
     /** Lets a transport be found by its id, and by this forwarder. Unlike the other methods, it works in the control database. */
     default void announce(String id, OrganisationId brand, String forwarder, long now) {
-        Sql.of("REPLACE INTO transport_brand (id, brand_id, forwarder, changed_at) VALUES (?)", List.of(id, brand.value(), forwarder, now)).execute(session());
+        Sql.of(
+                        "REPLACE INTO transport_brand (id, brand_id, forwarder, changed_at) VALUES (?)",
+                        List.of(id, brand.value(), forwarder, now))
+                .execute(session());
     }
 
     /** Each change of a transport begins with this. */

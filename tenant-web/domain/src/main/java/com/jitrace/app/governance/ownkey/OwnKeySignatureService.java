@@ -96,7 +96,8 @@ public class OwnKeySignatureService {
             return List.of(FieldFault.of("notAfter", "ownkey.expired"));
         }
         return decide(submission, decision -> {
-            Optional<String> key = ownKeyChainStateRepository.at(unitOfWork.now()).pub();
+            Optional<String> key =
+                    ownKeyChainStateRepository.at(unitOfWork.now()).pub();
             if (key.isEmpty() || !SignatureVerifier.verify(key.get(), message(decision, notAfter), signature)) {
                 return List.of(FieldFault.of("signature", "ownkey.signature-bad"));
             }

@@ -237,8 +237,8 @@ public class AccountService {
 
     /** The account with this id, as after signing in; for work that continues after its user has signed out. */
     public Optional<SignedInUser> byId(String accountId) {
-        return databases.inControlTransaction(
-                () -> accountRepository.find(accountId).map(account -> accountOrganisationRepository.describe(account)));
+        return databases.inControlTransaction(() ->
+                accountRepository.find(accountId).map(account -> accountOrganisationRepository.describe(account)));
     }
 
     /** The ids of an organisation's enabled accounts with one of these roles, for notifications. */

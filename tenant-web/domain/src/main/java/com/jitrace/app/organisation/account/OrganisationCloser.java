@@ -43,7 +43,8 @@ public class OrganisationCloser {
 
     public void round() {
         long now = clock.millis();
-        for (String id : databases.inControlTransaction(() -> accountOrganisationRepository.organisationsDueToEnd(now))) {
+        for (String id :
+                databases.inControlTransaction(() -> accountOrganisationRepository.organisationsDueToEnd(now))) {
             databases.inControlTransaction(() -> {
                 // another web node, or an administrator who withdraws the end, may be faster
                 if (accountOrganisationRepository.lockIfDueToEnd(id, now)) {

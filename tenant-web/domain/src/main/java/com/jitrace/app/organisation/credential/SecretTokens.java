@@ -1,11 +1,8 @@
 package com.jitrace.app.organisation.credential;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.random.RandomGenerator;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * Creates and hashes random secrets for API keys and links. Only their SHA-256 is stored; a fast hash is enough because they are random. Passwords
@@ -29,11 +26,6 @@ public final class SecretTokens {
 
     /** 64 hex digits. */
     public static String sha256(String secret) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return DigestUtils.sha256Hex(secret);
     }
 }

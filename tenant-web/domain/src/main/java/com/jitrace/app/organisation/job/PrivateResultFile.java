@@ -10,9 +10,9 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Set;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** The file of a job that only this process's user can ever read, and only its use case gives out. */
 public final class PrivateResultFile {
@@ -23,11 +23,7 @@ public final class PrivateResultFile {
 
     public PrivateResultFile(JobRun run) {
         this.file = run.file();
-        try {
-            this.sha256 = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        this.sha256 = DigestUtils.getSha256Digest();
     }
 
     /** Creates the file; one from an interrupted run is deleted. */

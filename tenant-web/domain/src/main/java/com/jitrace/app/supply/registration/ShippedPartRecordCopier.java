@@ -108,8 +108,8 @@ public class ShippedPartRecordCopier implements PreSubmitDataTransfer {
                             return partRecordCopyRepository.keep(copies, true);
                         });
                     }
-                    others.forEach(
-                            other -> databases.inTransaction(other, () -> partRecordCopyRepository.keep(copies, false)));
+                    others.forEach(other ->
+                            databases.inTransaction(other, () -> partRecordCopyRepository.keep(copies, false)));
                 });
     }
 

@@ -1,6 +1,5 @@
 package com.jitrace.app.sync.projection;
 
-import com.jitrace.app.sync.readmodel.OwnKeyChainStateRepository;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
@@ -9,6 +8,7 @@ import com.jitrace.app.sync.readmodel.CertifiedParty;
 import com.jitrace.app.sync.readmodel.CertifiedProduct;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.OwnKeyChainStateRepository;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;

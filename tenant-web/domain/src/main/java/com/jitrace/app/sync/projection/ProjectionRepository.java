@@ -25,7 +25,6 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -35,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hibernate.Session;
 import org.jspecify.annotations.Nullable;
 
@@ -276,7 +276,7 @@ public class ProjectionRepository {
 
     private static String digest(Connection connection, ItemRunRepository runs) throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            MessageDigest digest = DigestUtils.getSha256Digest();
             for (String table : TABLES) {
                 digest.update((table + "\n").getBytes(StandardCharsets.US_ASCII));
                 if (table.equals("rm_run")) {
@@ -303,8 +303,6 @@ public class ProjectionRepository {
                 }
             }
             return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
         }
     }
 

@@ -28,7 +28,12 @@ public class OwnKeyChainStateRepository {
 
     public void apply(OwnKeyChangeStatement change, long blockTime) {
         String state = at(blockTime).after(change, blockTime).json().toString();
-        Sql.of("INSERT INTO rm_own_key (brand, state) VALUES (?, ?) ON DUPLICATE KEY UPDATE state = ?", change.brand(), state, state).execute(session);
+        Sql.of(
+                        "INSERT INTO rm_own_key (brand, state) VALUES (?, ?) ON DUPLICATE KEY UPDATE state = ?",
+                        change.brand(),
+                        state,
+                        state)
+                .execute(session);
     }
 
     private Optional<String> stored() {

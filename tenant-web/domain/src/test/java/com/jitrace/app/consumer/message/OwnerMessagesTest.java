@@ -238,7 +238,10 @@ class OwnerMessagesTest {
                         channel.brand().id(),
                         () -> APPLICATION
                                 .the(OwnerMessageRepository.class)
-                                .take(APPLICATION.the(WebNode.class), APPLICATION.clock().millis(), Map.of(MailLane.RECALL, 1L, MailLane.NEWS, 9L)));
+                                .take(
+                                        APPLICATION.the(WebNode.class),
+                                        APPLICATION.clock().millis(),
+                                        Map.of(MailLane.RECALL, 1L, MailLane.NEWS, 9L)));
         assertThat(taken)
                 .extracting(message -> message.to().medium())
                 .containsExactlyInAnyOrder(OwnerContact.Medium.PUSH, OwnerContact.Medium.MAIL);

@@ -18,12 +18,12 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** Answers a repeated POST with the same {@code Idempotency-Key} with the first answer, without doing the work again. */
 public class IdempotencyFilter implements Filter {
@@ -193,20 +193,16 @@ public class IdempotencyFilter implements Filter {
     }
 
     private static String hash(RereadableBodyRequest request) throws IOException {
-        try {
-            MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-            String head = String.join(
-                    "\n",
-                    request.getMethod(),
-                    request.getRequestURI(),
-                    Optional.ofNullable(request.getQueryString()).orElse(""),
-                    Optional.ofNullable(request.getContentType()).orElse(""),
-                    "");
-            sha256.update(head.getBytes(StandardCharsets.UTF_8));
-            request.digest(sha256);
-            return HexFormat.of().formatHex(sha256.digest());
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JDK has SHA-256", impossible);
-        }
+        MessageDigest sha256 = DigestUtils.getSha256Digest();
+        String head = String.join(
+                "\n",
+                request.getMethod(),
+                request.getRequestURI(),
+                Optional.ofNullable(request.getQueryString()).orElse(""),
+                Optional.ofNullable(request.getContentType()).orElse(""),
+                "");
+        sha256.update(head.getBytes(StandardCharsets.UTF_8));
+        request.digest(sha256);
+        return HexFormat.of().formatHex(sha256.digest());
     }
 }

@@ -51,7 +51,8 @@ class SuppliedGoodsRule implements MovementRule {
         ItemStateRun.Span span = new ItemStateRun.Span(
                 items.ranges().ranges().getFirst().first(), items.ranges().last());
         return ItemSet.of(
-                        items.batch(), databases.readOnly(brand, () -> supplyLinkRepository.supplied(items.batch(), span)))
+                        items.batch(),
+                        databases.readOnly(brand, () -> supplyLinkRepository.supplied(items.batch(), span)))
                 .and(ItemSet.ofItems(List.of(items)));
     }
 }

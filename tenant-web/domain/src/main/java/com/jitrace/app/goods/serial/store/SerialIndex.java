@@ -246,7 +246,10 @@ public class SerialIndex {
         OtherItems any = databases.readOnly(
                 brand,
                 () -> new OtherItems(
-                        cache.get(SupplyLinkRepository.ANY, List.of(ref), () -> serialIndexRepository.hasSupplyLinks(ref)),
+                        cache.get(
+                                SupplyLinkRepository.ANY,
+                                List.of(ref),
+                                () -> serialIndexRepository.hasSupplyLinks(ref)),
                         linkedCodeRepository.hasCodes(ref)));
         return new OtherItems(
                 any.standIns()

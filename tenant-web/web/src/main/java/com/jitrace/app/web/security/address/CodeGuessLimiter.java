@@ -7,7 +7,6 @@ import jakarta.inject.Inject;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Arrays;
@@ -15,6 +14,7 @@ import java.util.HexFormat;
 import java.util.random.RandomGenerator;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * Limits guesses of codes. For each address prefix, ten answers about unknown codes in ten minutes are free; each further one costs a proof of work,
@@ -128,12 +128,8 @@ public class CodeGuessLimiter {
     }
 
     static boolean isWork(String solution) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(solution.getBytes(StandardCharsets.US_ASCII));
-            return ByteBuffer.wrap(hash).getInt() >>> (Integer.SIZE - WORK_BITS) == 0;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        byte[] hash = DigestUtils.sha256(solution.getBytes(StandardCharsets.US_ASCII));
+        return ByteBuffer.wrap(hash).getInt() >>> (Integer.SIZE - WORK_BITS) == 0;
     }
 
     private String challenge(String address, long window) {
