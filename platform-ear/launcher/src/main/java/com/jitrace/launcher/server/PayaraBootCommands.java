@@ -38,6 +38,7 @@ final class PayaraBootCommands {
                 "set " + HTTP + "server-header=false",
                 // a lot or serial of GS1 may hold a slash
                 "set " + HTTP + "encoded-slash-enabled=true",
+                // HTTP/2 stays enabled: without it the body of a request that offers the upgrade never arrives.
                 "set " + HTTP + "trace-enabled=false",
                 "set " + HTTP + "comet-support-enabled=false"));
         commands.addAll(pool("jitrace", External.FIRST));
