@@ -5,6 +5,7 @@ import com.jitrace.app.limit.NoFreeSlotException;
 import com.jitrace.app.limit.SlotOwner;
 import java.sql.Connection;
 import java.util.IdentityHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the requests and background work of one organisation, or the visitors' scans, from taking all 48 connections to a database server. The
@@ -32,29 +33,42 @@ final class ConnectionShares {
                 "connections to database server " + server, SHARE, SPARE, Integer.MAX_VALUE, WAIT_MILLIS_MAX);
     }
 
-    /** A thread's second connection needs no slot, because threads that each hold one would otherwise wait for each other. */
-    Connection borrow(Lender pool) throws NoConnectionException {
-        if (SlotOwner.current().equals(SlotOwner.NOBODY) || hasLoan()) {
-            return pool.lend();
-        }
-        MemoryWorkSlots.Slot slot = take();
+    /**
+     * Lends within the share of this thread's owner, also if another thread does the waiting. A thread's second connection needs no slot, because
+     * threads that each hold one would otherwise wait for each other.
+     */
+    Lender forThisThread(Lender pool) {
+        String owner = SlotOwner.current();
+        Thread borrower = Thread.currentThread();
+        return owner.equals(SlotOwner.NOBODY) || hasLoan() ? pool : () -> lend(pool, new Loan(borrower, take(owner)));
+    }
+
+    /** The next connection takes over the slot of this one, if it has one. */
+    Lender inPlaceOf(Connection connection, Lender pool) {
+        return () -> {
+            Loan loan = remove(connection);
+            return loan == null ? pool.lend() : lend(pool, loan);
+        };
+    }
+
+    private Connection lend(Lender pool, Loan loan) throws NoConnectionException {
         try {
             Connection connection = pool.lend();
             synchronized (loans) {
-                loans.put(connection, new Loan(Thread.currentThread(), slot));
+                loans.put(connection, loan);
             }
             return connection;
         } catch (NoConnectionException | RuntimeException e) {
-            slot.close();
+            loan.slot().close();
             throw e;
         }
     }
 
-    private MemoryWorkSlots.Slot take() throws NoConnectionException {
-        try {
+    private MemoryWorkSlots.Slot take(String owner) throws NoConnectionException {
+        try (SlotOwner.Scope scope = SlotOwner.enter(owner)) {
             return slots.take();
         } catch (NoFreeSlotException e) {
-            throw new NoConnectionException(SlotOwner.current() + " got no connection in time", e);
+            throw new NoConnectionException(owner + " got no connection in time", e);
         }
     }
 
@@ -66,12 +80,15 @@ final class ConnectionShares {
 
     /** Frees the connection's slot, if it has one. */
     void end(Connection connection) {
-        Loan loan;
-        synchronized (loans) {
-            loan = loans.remove(connection);
-        }
+        Loan loan = remove(connection);
         if (loan != null) {
             loan.slot().close();
+        }
+    }
+
+    private @Nullable Loan remove(Connection connection) {
+        synchronized (loans) {
+            return loans.remove(connection);
         }
     }
 }

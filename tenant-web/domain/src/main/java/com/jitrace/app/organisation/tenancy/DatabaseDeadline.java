@@ -69,17 +69,16 @@ public final class DatabaseDeadline implements AutoCloseable {
             Connection connection = pool.borrowWithin(limit);
             if (inTransaction) {
                 // only this thread can enlist one, and the pool now has a valid one at hand
-                connection.close();
-                connection = pool.borrow();
+                connection = pool.exchange(connection);
             }
-            return limited(server, connection);
+            return limited(server, pool, connection);
         } catch (SQLException e) {
             failedServers.set(server);
             throw new NoConnectionException(String.valueOf(e.getMessage()), e).unchecked();
         }
     }
 
-    private Connection limited(int server, Connection connection) throws SQLException {
+    private Connection limited(int server, DatabaseServerPool pool, Connection connection) throws SQLException {
         try {
             loans.put(connection, new Loan(server, connection.getNetworkTimeout()));
             if (limitsStatements) {
@@ -87,7 +86,7 @@ public final class DatabaseDeadline implements AutoCloseable {
             }
             return connection;
         } catch (SQLException e) {
-            connection.close();
+            pool.giveBack(connection);
             throw e;
         }
     }

@@ -69,7 +69,26 @@ final class DatabaseServerPool {
 
     /** Within the share of the organisation for which this thread works. Call {@link #endShare} when the connection is closed. */
     Connection borrowWithinShare() throws NoConnectionException {
-        return borrow(() -> shares.borrow(this::connect));
+        return borrow(shares.forThisThread(this::connect));
+    }
+
+    /** Gives a connection back, and borrows another on this thread without waiting for the share again. */
+    Connection exchange(Connection connection) throws SQLException {
+        try {
+            connection.close();
+            return borrow(shares.inPlaceOf(connection, this::connect));
+        } finally {
+            endShare(connection);
+        }
+    }
+
+    /** Closes a connection that was borrowed within a share. */
+    void giveBack(Connection connection) throws SQLException {
+        try {
+            connection.close();
+        } finally {
+            endShare(connection);
+        }
     }
 
     void endShare(Connection connection) {
@@ -94,17 +113,17 @@ final class DatabaseServerPool {
 
     /**
      * Borrows on another thread, because nothing can end the pool's test of a connection to a silent server. Once a wait has run out, callers fail
-     * at once, and only start a further attempt now and then.
+     * at once, and only start a further attempt now and then. The limit includes the wait for the share.
      */
     Connection borrowWithin(Duration limit) throws NoConnectionException {
         if (silent) {
             long last = triedAt.get();
             if (System.nanoTime() - last > limit.toNanos() && triedAt.compareAndSet(last, System.nanoTime())) {
-                borrowElsewhere().cancel(false);
+                borrowElsewhere(this::connect).cancel(false);
             }
             throw noAnswer();
         }
-        CompletableFuture<Connection> attempt = borrowElsewhere();
+        CompletableFuture<Connection> attempt = borrowElsewhere(shares.forThisThread(this::connect));
         try {
             return await(attempt, limit);
         } catch (ExecutionException e) {
@@ -139,13 +158,13 @@ final class DatabaseServerPool {
     }
 
     /** A connection that comes after the result was cancelled goes back to the pool. */
-    private CompletableFuture<Connection> borrowElsewhere() {
+    private CompletableFuture<Connection> borrowElsewhere(ConnectionShares.Lender lender) {
         CompletableFuture<Connection> result = new CompletableFuture<>();
         BORROWERS.execute(() -> {
             try {
-                Connection connection = borrow();
+                Connection connection = borrow(lender);
                 if (!result.complete(connection)) {
-                    connection.close();
+                    giveBack(connection);
                 }
             } catch (SQLException | RuntimeException e) {
                 LOG.log(Level.FINE, "no connection for a public request", e);
