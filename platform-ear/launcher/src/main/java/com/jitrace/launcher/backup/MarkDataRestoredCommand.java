@@ -46,9 +46,9 @@ record MarkDataRestoredCommand(LauncherSettings settings, RestoreOptions options
             accessFileRestorer.restore(servers, mark, access);
             Files.deleteIfExists(settings.home().resolve(BackupRotation.BASIS_FILE));
             mark.tell(say);
-            mark.adopted()
-                    .ifPresent(blocks -> say.accept("Before the start, run:\n  "
-                            + ShellCommands.jar(settings.application().chainJar(), "renew", settings.home())));
+            // the old keys may have signed blocks that the copy lacks, whether or not those blocks have survived
+            say.accept("Before the start, run:\n  "
+                    + ShellCommands.jar(settings.application().chainJar(), "renew", settings.home()));
         }
     }
 

@@ -110,6 +110,21 @@ class PrintedRecoveriesIT {
     }
 
     @Test
+    void aCopyThatWasPutBackGoesOnWithNewKeysAlsoWithoutANewerChain() throws Exception {
+        awaitSigningAt(start(home()), "v1");
+        stopNodes();
+        createAlmostEmptyDatabase();
+
+        paste(
+                sh("sh bin/jitrace mark-restored 2026-03-01T02:00:00Z --without-newer --keep-keys"),
+                "Before the start, run");
+
+        ChildProcess node = start(home());
+        awaitSigningAt(node, "v1");
+        assertThat(network(node)).contains("\"epoch\":1");
+    }
+
+    @Test
     void aWipedValidatorStopsOnceAndIsReplacedAsPrinted() throws Exception {
         Map<String, String> values = Map.of(
                 "JITRACE_ROOT", SOURCES.toString(), "JITRACE_HOME", home().toString(), "JITRACE_VALIDATORS", "4");
@@ -148,8 +163,7 @@ class PrintedRecoveriesIT {
         return place.resolve("my data");
     }
 
-    /** Backs up the data folder with an almost empty database, loses it, and returns what the restore prints. */
-    private String restored() throws IOException, SQLException, InterruptedException {
+    private void createAlmostEmptyDatabase() throws IOException, SQLException {
         try (DataFolder folder = DataFolder.open(home(), said::add);
                 RunningDatabase database = EmbeddedDatabase.start(folder);
                 Connection connection = DatabaseAdminAccess.to(database).connect();
@@ -157,6 +171,11 @@ class PrintedRecoveriesIT {
             statement.execute("CREATE DATABASE IF NOT EXISTS jitracecontrol");
             statement.execute("CREATE TABLE jitracecontrol.organisation (id CHAR(32) PRIMARY KEY, created_at BIGINT)");
         }
+    }
+
+    /** Backs up the data folder with an almost empty database, loses it, and returns what the restore prints. */
+    private String restored() throws IOException, SQLException, InterruptedException {
+        createAlmostEmptyDatabase();
         sh("sh bin/jitrace backup backup.tar.gz.gpg --without-keys");
         sh("sh bin/jitrace recovery-key show > key.asc");
         DataFolder.delete(home());
