@@ -89,21 +89,23 @@ final class ValidatorSupervisor {
     private void sayRemedy(ChildProcess child) {
         Path chain = program.home().resolve("chain");
         Path aside = chain.resolveSibling("chain.lost-" + child.identity().pid());
-        say.accept(
-                String.join(
-                        "\n",
-                        name + " needs a person and is not started again: "
-                                + String.join("\n", ChildRefusal.lines(child.logTail())),
-                        "Correct that and restart JiTrace. If its data are lost, never put a copy back, but make a new node:",
-                        "  " + ShellCommands.words("mv", chain, aside),
-                        "  "
-                                + ShellCommands.jar(
-                                        program.jar(),
-                                        "join",
-                                        program.home(),
-                                        program.folder().root()),
-                        "The new node then starts by itself. Run the command that this prints for the other nodes. On the page Network, remove"
-                                + " the lost validator and add the printed key. See docs/operate/validators.md#a-lost-validator"));
+        say.accept(String.join(
+                "\n",
+                name + " needs a person and is not started again: "
+                        + String.join("\n", ChildRefusal.lines(child.logTail())),
+                "Correct that and restart JiTrace. If its data are lost, never put a copy back, but make a new node:",
+                "  " + ShellCommands.words("mv", chain, aside),
+                "  "
+                        + ShellCommands.jar(
+                                program.jar(),
+                                "join",
+                                program.home(),
+                                program.folder().root()),
+                "The new node then starts by itself. Run the command that this prints for the other nodes. On the page Network, remove"
+                        + " the lost validator and add the printed key.",
+                "When the lost validator has been removed, run this for each node, also the new one:",
+                "  " + ShellCommands.jar(program.jar(), "forget") + " <its home> <lost name>",
+                "See docs/operate/validators.md#a-lost-validator"));
         startWhenReplaced(aside, chain.resolve("genesis.json"));
     }
 

@@ -153,6 +153,20 @@ class PrintedRecoveriesIT {
                 awaitSigningAt(beside.processes().get(1), "v1", "v2", "v4");
             }
         }
+
+        String forget = commands(String.join("\n", said), "has been removed")
+                .replace("<its home>", "\"$home\"")
+                .replace("<lost name>", "v3.$origin");
+        sh("origin=" + origin() + "\nfor home in 'my data' 'my data'/validators/*; do\n" + forget + "\ndone");
+        assertThat(home().resolve("chain/network.json"))
+                .content()
+                .contains("v5.")
+                .doesNotContain("v3.");
+    }
+
+    private String origin() throws IOException {
+        return Files.readString(home().resolve("chain/genesis.json"))
+                .replaceFirst("(?s).*\"origin\":\"([^\"]+)\".*", "$1");
     }
 
     private long count(String words) {
