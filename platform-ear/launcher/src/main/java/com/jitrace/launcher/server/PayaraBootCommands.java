@@ -27,6 +27,7 @@ final class PayaraBootCommands {
         return List.of("set " + LISTENER + "enabled=true");
     }
 
+    /** HTTP/2 stays enabled, because otherwise the body of a request that offers the upgrade never arrives. */
     static List<String> beforeBoot(String bind, int port, List<External> furtherServers) {
         List<String> commands = new ArrayList<>(List.of(
                 "set " + LISTENER + "enabled=false",
@@ -38,7 +39,6 @@ final class PayaraBootCommands {
                 "set " + HTTP + "server-header=false",
                 // a lot or serial of GS1 may hold a slash
                 "set " + HTTP + "encoded-slash-enabled=true",
-                // HTTP/2 stays enabled: without it the body of a request that offers the upgrade never arrives.
                 "set " + HTTP + "trace-enabled=false",
                 "set " + HTTP + "comet-support-enabled=false"));
         commands.addAll(pool("jitrace", External.FIRST));
