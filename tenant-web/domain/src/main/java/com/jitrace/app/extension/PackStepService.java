@@ -3,6 +3,7 @@ package com.jitrace.app.extension;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.PartnershipService;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -43,6 +44,7 @@ public class PackStepService {
     public record StoredStep(Optional<BilingualText> label, List<LabelledValue> values, List<LabelledValue> files) {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final PartnershipService partnershipService;
     private final EnabledPackCache enabledPackCache;
     private final PackFieldLabelStore packFieldLabelStore;
@@ -52,6 +54,7 @@ public class PackStepService {
     @Inject
     PackStepService(
             UnitOfWork unitOfWork,
+            Databases databases,
             PartnershipService partnershipService,
             EnabledPackCache enabledPackCache,
             PackFieldLabelStore packFieldLabelStore,
@@ -59,6 +62,7 @@ public class PackStepService {
             CommitmentOpeningRepository commitmentOpeningRepository) {
         this.organisationDirectory = organisationDirectory;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.partnershipService = partnershipService;
         this.enabledPackCache = enabledPackCache;
         this.packFieldLabelStore = packFieldLabelStore;
@@ -143,9 +147,7 @@ public class PackStepService {
         OrganisationId self = unitOfWork.user().organisation();
         return event.doc().isEmpty()
                 ? Optional.empty()
-                : unitOfWork
-                        .readDatabaseOf(self, () -> commitmentOpeningRepository.findAll(List.of(event.doc())))
-                        .stream()
+                : databases.readOnly(self, () -> commitmentOpeningRepository.findAll(List.of(event.doc()))).stream()
                         .findFirst()
                         .flatMap(StepPackValuesDocument::of)
                         .map(document -> {

@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.key.PartyKey;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.NewBrand;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -47,6 +48,7 @@ public class AdmissionService {
     public record First(String login, String contact, String application) {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final Keyring keyring;
     private final ProposalService proposalService;
@@ -56,12 +58,14 @@ public class AdmissionService {
     @Inject
     AdmissionService(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             Keyring keyring,
             ProposalService proposalService,
             CommitmentFactory commitmentFactory,
             PartnerAdmissionApplicationRepository partnerAdmissionApplicationRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.keyring = keyring;
         this.proposalService = proposalService;
@@ -154,10 +158,10 @@ public class AdmissionService {
         String party = unitOfWork.newId();
         PartyKey key = partyKey(partner, brand, party);
         SignedInUser operator = unitOfWork.user();
-        String nameCommit = unitOfWork.inDatabaseOf(
+        String nameCommit = databases.inTransaction(
                 operator.organisation(),
                 () -> commitmentFactory.createCommitment(CanonicalJson.EMPTY.with("name", organisation.name())));
-        unitOfWork.inControlDatabase(() -> {
+        databases.inControlTransaction(() -> {
             partnerAdmissionApplicationRepository
                     .find(brand.value(), partner.value())
                     .ifPresent(request -> request.moveTo(PartnerAdmissionApplication.State.PROPOSED));
@@ -182,7 +186,7 @@ public class AdmissionService {
     }
 
     private PartyKey partyKey(OrganisationId organisation, OrganisationId tenant, String party) {
-        return unitOfWork.inDatabaseOf(organisation, () -> keyring.partyKey(organisation, party, tenant));
+        return databases.inTransaction(organisation, () -> keyring.partyKey(organisation, party, tenant));
     }
 
     private CodeLicenceStatement licence(String brandParty, Grant grant) {

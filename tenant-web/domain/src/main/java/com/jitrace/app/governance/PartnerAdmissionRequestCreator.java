@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.organisation.account.Invitee;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -26,6 +27,7 @@ public class PartnerAdmissionRequestCreator {
     public record Created(Organisation organisation, String token) {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final InvitationService invitationService;
     private final BrandApplicationService brandApplicationService;
@@ -36,6 +38,7 @@ public class PartnerAdmissionRequestCreator {
     @Inject
     PartnerAdmissionRequestCreator(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             InvitationService invitationService,
             BrandApplicationService brandApplicationService,
@@ -43,6 +46,7 @@ public class PartnerAdmissionRequestCreator {
             PartnerAdmissionApplicationRepository partnerAdmissionApplicationRepository,
             OrganisationRepository organisationRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.invitationService = invitationService;
         this.brandApplicationService = brandApplicationService;
@@ -126,7 +130,7 @@ public class PartnerAdmissionRequestCreator {
 
     /** False when the brand has asked for it before. */
     public boolean ask(OrganisationId brand, OrganisationId partner) {
-        return unitOfWork.inControlDatabase(() -> {
+        return databases.inControlTransaction(() -> {
             if (partnerAdmissionApplicationRepository
                     .find(brand.value(), partner.value())
                     .isPresent()) {
@@ -142,7 +146,7 @@ public class PartnerAdmissionRequestCreator {
     /** Whether it has no party for the brand, and the operators are not signing for one. */
     public boolean isAdmissible(OrganisationId brand, OrganisationId partner) {
         return organisationDirectory.findParty(partner, brand, PartyScope.ANY).isEmpty()
-                && unitOfWork.inControlDatabase(() -> partnerAdmissionApplicationRepository
+                && databases.inControlTransaction(() -> partnerAdmissionApplicationRepository
                         .find(brand.value(), partner.value())
                         .filter(request -> request.state() != PartnerAdmissionApplication.State.OPEN)
                         .isEmpty());
@@ -150,7 +154,7 @@ public class PartnerAdmissionRequestCreator {
 
     /** Takes the request from the operators' list; needs no user. */
     public void admitted(OrganisationId brand, OrganisationId partner) {
-        unitOfWork.inControlDatabase(() -> {
+        databases.inControlTransaction(() -> {
             partnerAdmissionApplicationRepository
                     .find(brand.value(), partner.value())
                     .ifPresent(request -> request.moveTo(PartnerAdmissionApplication.State.ADMITTED));

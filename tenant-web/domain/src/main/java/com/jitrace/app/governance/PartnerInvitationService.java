@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.suspension.BrandSuspension;
 import com.jitrace.app.organisation.suspension.SuspensionQueries;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -67,6 +68,7 @@ public class PartnerInvitationService {
     }
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final PartnerAdmissionRequestCreator partnerAdmissionRequestCreator;
     private final OrganisationPartyQueries organisationPartyQueries;
     private final PartnerAdmissionApplicationRepository partnerAdmissionApplicationRepository;
@@ -75,11 +77,13 @@ public class PartnerInvitationService {
     @Inject
     PartnerInvitationService(
             UnitOfWork unitOfWork,
+            Databases databases,
             PartnerAdmissionRequestCreator partnerAdmissionRequestCreator,
             OrganisationPartyQueries organisationPartyQueries,
             PartnerAdmissionApplicationRepository partnerAdmissionApplicationRepository,
             SuspensionQueries suspensionQueries) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.partnerAdmissionRequestCreator = partnerAdmissionRequestCreator;
         this.organisationPartyQueries = organisationPartyQueries;
         this.partnerAdmissionApplicationRepository = partnerAdmissionApplicationRepository;
@@ -137,7 +141,7 @@ public class PartnerInvitationService {
     }
 
     private List<Waiting> all() {
-        return unitOfWork.inControlDatabase(() -> partnerAdmissionApplicationRepository.all().stream()
+        return databases.inControlTransaction(() -> partnerAdmissionApplicationRepository.all().stream()
                 .map(r -> new Waiting(
                         r.brandId(),
                         organisationPartyQueries

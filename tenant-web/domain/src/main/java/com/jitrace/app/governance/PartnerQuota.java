@@ -1,5 +1,6 @@
 package com.jitrace.app.governance;
 
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
@@ -24,6 +25,7 @@ class PartnerQuota {
     static final Duration COUNTED_AFTER_END = Duration.ofDays(30);
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final ReadModelQueries readModelQueries;
     private final OrganisationPartyQueries organisationPartyQueries;
     private final PartnerAdmissionApplicationRepository partnerAdmissionApplicationRepository;
@@ -31,10 +33,12 @@ class PartnerQuota {
     @Inject
     PartnerQuota(
             UnitOfWork unitOfWork,
+            Databases databases,
             ReadModelQueries readModelQueries,
             OrganisationPartyQueries organisationPartyQueries,
             PartnerAdmissionApplicationRepository partnerAdmissionApplicationRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.organisationPartyQueries = organisationPartyQueries;
         this.partnerAdmissionApplicationRepository = partnerAdmissionApplicationRepository;
@@ -43,7 +47,7 @@ class PartnerQuota {
     /** The key of a text that says why the signed-in organisation cannot add a partner to this brand. */
     Optional<String> refusal(OrganisationId brand) {
         Map<String, String> askers =
-                unitOfWork.inControlDatabase(() -> partnerAdmissionApplicationRepository.ofBrand(brand)).stream()
+                databases.inControlTransaction(() -> partnerAdmissionApplicationRepository.ofBrand(brand)).stream()
                         .collect(Collectors.toMap(
                                 PartnerAdmissionApplication::partnerId, PartnerAdmissionApplication::askedBy));
         return askers.size() < PARTNERS_OF_DISTRIBUTOR_MAX
@@ -75,12 +79,12 @@ class PartnerQuota {
     /** The organisations whose last authorisation has ended long enough ago. */
     Set<String> formerPartners(OrganisationId brand) {
         long before = unitOfWork.now() - COUNTED_AFTER_END.toMillis();
-        Map<String, Long> ends = unitOfWork.readDatabaseOf(brand, readModelQueries::authorisations).stream()
+        Map<String, Long> ends = databases.readOnly(brand, readModelQueries::authorisations).stream()
                 .collect(Collectors.toMap(
                         CertifiedAuthorisation::toParty,
                         one -> one.revoked() ? one.revokedAt() : one.until(),
                         Math::max));
-        return unitOfWork.inControlDatabase(() -> organisationPartyQueries.partiesOf(brand)).stream()
+        return databases.inControlTransaction(() -> organisationPartyQueries.partiesOf(brand)).stream()
                 .filter(party -> ends.getOrDefault(party.id(), Long.MAX_VALUE) < before)
                 .map(party -> party.organisation().value())
                 .collect(Collectors.toSet());

@@ -1,6 +1,7 @@
 package com.jitrace.app.governance;
 
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -16,12 +17,18 @@ class ProposalCloser {
     private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final ProposalExecution execution;
     private final ProposalRepository proposalRepository;
 
     @Inject
-    ProposalCloser(UnitOfWork unitOfWork, ProposalExecution execution, ProposalRepository proposalRepository) {
+    ProposalCloser(
+            UnitOfWork unitOfWork,
+            Databases databases,
+            ProposalExecution execution,
+            ProposalRepository proposalRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.execution = execution;
         this.proposalRepository = proposalRepository;
     }
@@ -29,7 +36,7 @@ class ProposalCloser {
     /** False when the proposal is not open. */
     boolean decline(String id) {
         SignedInUser who = unitOfWork.user();
-        Optional<GovernanceProposal> declined = unitOfWork.inControlDatabase(() -> {
+        Optional<GovernanceProposal> declined = databases.inControlTransaction(() -> {
             Optional<GovernanceProposal> open =
                     proposalRepository.lock(id).filter(proposal -> proposal.state() == GovernanceProposal.State.OPEN);
             open.ifPresent(proposal -> proposal.decline(who.accountId(), unitOfWork.now()));
@@ -41,7 +48,7 @@ class ProposalCloser {
 
     /** Marks the old ones among the newest proposals as expired, and returns all that it has read, newest first. */
     List<GovernanceProposal> expireAmongNewest(int offset, int rowsMax) {
-        List<GovernanceProposal> found = unitOfWork.inControlDatabase(() -> {
+        List<GovernanceProposal> found = databases.inControlTransaction(() -> {
             List<GovernanceProposal> rows = proposalRepository.newest(offset, rowsMax);
             rows.forEach(row -> row.expireAt(unitOfWork.now()));
             return rows;
@@ -54,7 +61,7 @@ class ProposalCloser {
 
     /** The organisations that were prepared for proposals which nobody can sign any more. */
     List<OrganisationId> abandonedBrands() {
-        return unitOfWork.inControlDatabase(
+        return databases.inControlTransaction(
                 () -> proposalRepository.abandonedBrands(unitOfWork.now() - ABANDONED_AFTER.toMillis()).stream()
                         .map(proposal -> new OrganisationId(proposal.content().text("organisation")))
                         .toList());

@@ -2,6 +2,7 @@ package com.jitrace.app.governance;
 
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.key.OrganisationKeyRepository;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -17,6 +18,7 @@ class ProposalSender {
     private static final int COLLISIONS_MAX = 5;
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final Outbox outbox;
     private final ProposalExecution execution;
     private final ProposalReader reader;
@@ -26,12 +28,14 @@ class ProposalSender {
     @Inject
     ProposalSender(
             UnitOfWork unitOfWork,
+            Databases databases,
             Outbox outbox,
             ProposalExecution execution,
             ProposalReader reader,
             ProposalRepository proposalRepository,
             OrganisationKeyRepository organisationKeyRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.outbox = outbox;
         this.execution = execution;
         this.reader = reader;
@@ -45,7 +49,7 @@ class ProposalSender {
      */
     synchronized Optional<String> send(String id) {
         SignedInUser who = unitOfWork.user();
-        Optional<SignedProposalStatements> ready = unitOfWork.inControlDatabase(() -> proposalRepository
+        Optional<SignedProposalStatements> ready = databases.inControlTransaction(() -> proposalRepository
                 .find(id)
                 .filter(found -> found.state() == GovernanceProposal.State.READY)
                 .map(found -> reader.ballot(found)));
@@ -53,10 +57,10 @@ class ProposalSender {
             return Optional.empty();
         }
         GovernanceProposal proposal =
-                unitOfWork.inControlDatabase(() -> proposalRepository.find(id).orElseThrow());
+                databases.inControlTransaction(() -> proposalRepository.find(id).orElseThrow());
         prepare(proposal);
         long row = intoOutbox(proposal, ready.get(), who);
-        boolean first = unitOfWork.inControlDatabase(() -> {
+        boolean first = databases.inControlTransaction(() -> {
             GovernanceProposal stored = proposalRepository.lock(id).orElseThrow();
             boolean mine = stored.state() == GovernanceProposal.State.READY;
             if (mine) {
@@ -83,7 +87,7 @@ class ProposalSender {
 
     private long intoOutbox(GovernanceProposal proposal, SignedProposalStatements ballot, SignedInUser who) {
         try {
-            return unitOfWork.inDatabaseOf(proposal.home(), () -> {
+            return databases.inTransaction(proposal.home(), () -> {
                 Optional<SentGovernanceProposalMarker> known = proposalRepository.findSentProposal(proposal.id());
                 if (known.isPresent()) {
                     return known.get().outboxId();
@@ -99,8 +103,8 @@ class ProposalSender {
                 return row;
             });
         } catch (RuntimeException raced) {
-            return unitOfWork
-                    .inDatabaseOf(proposal.home(), () -> proposalRepository.findSentProposal(proposal.id()))
+            return databases
+                    .inTransaction(proposal.home(), () -> proposalRepository.findSentProposal(proposal.id()))
                     .map(SentGovernanceProposalMarker::outboxId)
                     .orElseThrow(() -> raced);
         }

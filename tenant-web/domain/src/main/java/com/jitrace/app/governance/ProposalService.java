@@ -3,6 +3,7 @@ package com.jitrace.app.governance;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -56,6 +57,7 @@ public class ProposalService {
     public static final int ROWS_MAX = 200;
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final ProposalReader reader;
     private final ProposalSignatureCollector proposalSignatureCollector;
     private final ProposalSender proposalSender;
@@ -67,6 +69,7 @@ public class ProposalService {
     @Inject
     ProposalService(
             UnitOfWork unitOfWork,
+            Databases databases,
             ProposalReader reader,
             ProposalSignatureCollector proposalSignatureCollector,
             ProposalSender proposalSender,
@@ -75,6 +78,7 @@ public class ProposalService {
             OperatorPartyProposalValidator operatorPartyProposalValidator,
             ProposalRepository proposalRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.reader = reader;
         this.proposalSignatureCollector = proposalSignatureCollector;
         this.proposalSender = proposalSender;
@@ -90,7 +94,7 @@ public class ProposalService {
         SignedInUser operator = unitOfWork.user();
         String id = unitOfWork.newId();
         long now = unitOfWork.now();
-        unitOfWork.inControlDatabase(() -> {
+        databases.inControlTransaction(() -> {
             proposalRepository.insert(new GovernanceProposal(id, kind, about, statements, content)
                     .by(operator, now, now + OPEN_FOR.toMillis()));
             brandApplicationRepository.ofProposal(content).ifPresent(answered -> answered.proposedAs(id));
@@ -103,7 +107,7 @@ public class ProposalService {
 
     /** Whether the operators' own party is on its way to the chain, or waits for signatures. */
     boolean foundingStands(OrganisationId home) {
-        return unitOfWork.inControlDatabase(() -> operatorPartyProposalValidator.stands(home));
+        return databases.inControlTransaction(() -> operatorPartyProposalValidator.stands(home));
     }
 
     List<OrganisationId> abandonedBrands() {
@@ -111,7 +115,7 @@ public class ProposalService {
     }
 
     public Optional<View> find(String id) {
-        return unitOfWork.inControlDatabase(() -> proposalRepository.find(id).map(found -> reader.view(found)));
+        return databases.inControlTransaction(() -> proposalRepository.find(id).map(found -> reader.view(found)));
     }
 
     /** The operator whose key this server keeps for the signed-in account. */
@@ -167,14 +171,14 @@ public class ProposalService {
         found.stream()
                 .filter(row -> row.state() == GovernanceProposal.State.READY)
                 .forEach(row -> proposalSender.send(row.id()));
-        return unitOfWork.inControlDatabase(() -> found.stream()
+        return databases.inControlTransaction(() -> found.stream()
                 .map(row -> reader.view(proposalRepository.find(row.id()).orElseThrow()))
                 .toList());
     }
 
     /** The file for signing offline, {@code {"chain":…,"s":[…]}}, which {@code chain.jar approve} reads. */
     public Optional<String> toSign(String id) {
-        return unitOfWork.inControlDatabase(() -> proposalRepository.find(id).map(reader::toSign));
+        return databases.inControlTransaction(() -> proposalRepository.find(id).map(reader::toSign));
     }
 
     /** Names of the chain's operators. */

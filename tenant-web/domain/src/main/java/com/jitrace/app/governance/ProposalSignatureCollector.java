@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.entry.GovernanceStatement;
 import com.jitrace.chain.entry.OperatorApproval;
@@ -16,6 +17,7 @@ import java.util.Optional;
 @ApplicationScoped
 class ProposalSignatureCollector {
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OperatorKeys keys;
     private final AccountService accountService;
     private final ProposalReader reader;
@@ -25,12 +27,14 @@ class ProposalSignatureCollector {
     @Inject
     ProposalSignatureCollector(
             UnitOfWork unitOfWork,
+            Databases databases,
             OperatorKeys keys,
             AccountService accountService,
             ProposalReader reader,
             OperatorPartyProposalValidator operatorPartyProposalValidator,
             ProposalRepository proposalRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.keys = keys;
         this.accountService = accountService;
         this.reader = reader;
@@ -51,7 +55,7 @@ class ProposalSignatureCollector {
         if (!isInstallation()) {
             throw new AccessDeniedException("a person signs with one key");
         }
-        List<GovernanceStatement> statements = unitOfWork.inControlDatabase(
+        List<GovernanceStatement> statements = databases.inControlTransaction(
                 () -> proposalRepository.find(id).orElseThrow().statements());
         for (String login : keys.logins()) {
             add(
@@ -70,7 +74,7 @@ class ProposalSignatureCollector {
             return Optional.of("proposals.no-key");
         }
         Optional<List<GovernanceStatement>> statements =
-                unitOfWork.inControlDatabase(() -> proposalRepository.find(id).map(GovernanceProposal::statements));
+                databases.inControlTransaction(() -> proposalRepository.find(id).map(GovernanceProposal::statements));
         if (statements.isEmpty()) {
             return Optional.of("proposals.unknown");
         }
@@ -87,7 +91,7 @@ class ProposalSignatureCollector {
 
     private Optional<String> add(String id, String operator, List<String> offered, boolean offline) {
         SignedInUser who = unitOfWork.user();
-        return unitOfWork.inControlDatabase(() -> {
+        return databases.inControlTransaction(() -> {
             Optional<GovernanceProposal> found = proposalRepository.lock(id);
             if (found.isEmpty()) {
                 return Optional.of("proposals.unknown");

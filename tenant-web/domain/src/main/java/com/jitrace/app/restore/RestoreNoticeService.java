@@ -1,5 +1,6 @@
 package com.jitrace.app.restore;
 
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -27,22 +28,24 @@ public class RestoreNoticeService {
             long stopsKnownUntil) {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final RestoreRepository restoreRepository;
 
     @Inject
-    RestoreNoticeService(UnitOfWork unitOfWork, RestoreRepository restoreRepository) {
+    RestoreNoticeService(UnitOfWork unitOfWork, Databases databases, RestoreRepository restoreRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.restoreRepository = restoreRepository;
     }
 
     /** Those that the user's organisation has not reviewed, newest first; without any, the last one. */
     public List<Restore> current() {
-        return unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), restoreRepository::currentRestores);
+        return unitOfWork.readOnly(restoreRepository::currentRestores);
     }
 
     /** For visitors, because a suspended person gets the same answer as a wrong password. */
     public boolean wasRecent() {
-        return unitOfWork.inControlDatabase(
+        return databases.inControlTransaction(
                 () -> restoreRepository.wasRestoredSince(unitOfWork.now() - ANNOUNCED_FOR.toMillis()));
     }
 }

@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.session.RequestOrigin;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 public class RestoreReviewService {
     public static final int LOST_ROWS_MAX = 1_000;
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final TeamService teamService;
     private final SecurityLog log;
     private final RestoreNoticeService restoreNoticeService;
@@ -32,6 +34,7 @@ public class RestoreReviewService {
     @Inject
     RestoreReviewService(
             UnitOfWork unitOfWork,
+            Databases databases,
             TeamService teamService,
             SecurityLog log,
             RestoreNoticeService restoreNoticeService,
@@ -39,6 +42,7 @@ public class RestoreReviewService {
             SuspendedAccessRepository suspendedAccessRepository,
             RestoreRepository restoreRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.teamService = teamService;
         this.log = log;
         this.restoreNoticeService = restoreNoticeService;
@@ -124,6 +128,6 @@ public class RestoreReviewService {
     }
 
     private <T> T inDatabaseOf(SuspendedAccessKind kind, Supplier<T> work) {
-        return kind.isInControlDatabase() ? unitOfWork.inControlDatabase(work) : unitOfWork.inTransaction(work);
+        return kind.isInControlDatabase() ? databases.inControlTransaction(work) : unitOfWork.inTransaction(work);
     }
 }

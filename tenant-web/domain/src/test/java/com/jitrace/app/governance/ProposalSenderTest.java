@@ -62,6 +62,7 @@ class ProposalSenderTest {
     private static ProposalSender senderOfAnotherNode() {
         return new ProposalSender(
                 APPLICATION.the(UnitOfWork.class),
+                APPLICATION.the(Databases.class),
                 APPLICATION.the(Outbox.class),
                 APPLICATION.the(ProposalExecution.class),
                 APPLICATION.the(ProposalReader.class),

@@ -2,6 +2,7 @@ package com.jitrace.app.channel.casefacts;
 
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
@@ -16,6 +17,7 @@ class DecidedCaseCopyTask implements ScheduledTask {
     private static final int CASES_PER_RUN_MAX = 100;
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final AlertRepository alertRepository;
     private final DecidedCaseRepository decidedCaseRepository;
     private final CaseFactQueries.Factory caseFactQueriesFactory;
@@ -23,10 +25,12 @@ class DecidedCaseCopyTask implements ScheduledTask {
     @Inject
     DecidedCaseCopyTask(
             UnitOfWork unitOfWork,
+            Databases databases,
             AlertRepository alertRepository,
             DecidedCaseRepository decidedCaseRepository,
             CaseFactQueries.Factory caseFactQueriesFactory) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.alertRepository = alertRepository;
         this.decidedCaseRepository = decidedCaseRepository;
         this.caseFactQueriesFactory = caseFactQueriesFactory;
@@ -41,7 +45,7 @@ class DecidedCaseCopyTask implements ScheduledTask {
     public void run(OrganisationId organisation) {
         boolean found = true;
         for (int done = 0; found && done < CASES_PER_RUN_MAX; done++) {
-            found = unitOfWork.inDatabaseOf(organisation, this::copyNext);
+            found = databases.inTransaction(organisation, this::copyNext);
         }
     }
 

@@ -8,6 +8,7 @@ import com.jitrace.app.consumer.push.PushAddress;
 import com.jitrace.app.consumer.push.PushSender;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.mail.MailRecipient;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.text.Language;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -24,6 +25,7 @@ public class OwnerSubscriptionService {
     static final int PHONES_MAX = 5;
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final PushSender push;
     private final OwnerMailSender ownerMailSender;
     private final OwnerContactRepository ownerContactRepository;
@@ -32,11 +34,13 @@ public class OwnerSubscriptionService {
     @Inject
     OwnerSubscriptionService(
             UnitOfWork unitOfWork,
+            Databases databases,
             PushSender push,
             OwnerMailSender ownerMailSender,
             OwnerContactRepository ownerContactRepository,
             OwnerInboxRepository ownerInboxRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.push = push;
         this.ownerMailSender = ownerMailSender;
         this.ownerContactRepository = ownerContactRepository;
@@ -115,7 +119,7 @@ public class OwnerSubscriptionService {
             return OwnerRequestRefusalReason.WORDS.answer();
         }
         return item.askedBy(act, request, SignedOwnerRequest.VALID_MAX).then(owner -> {
-            unitOfWork.inDatabaseOf(item.issued().brand(), () -> {
+            databases.inTransaction(item.issued().brand(), () -> {
                 change.run();
                 return true;
             });
@@ -129,7 +133,7 @@ public class OwnerSubscriptionService {
             String address,
             SignedOwnerRequest request,
             Language language) {
-        return unitOfWork.inDatabaseOf(item.issued().brand(), () -> {
+        return databases.inTransaction(item.issued().brand(), () -> {
             OwnerContact added = ownerContactRepository.add(
                     item, medium, address, SecretTokens.sha256(request.subject()), language, unitOfWork.newId());
             ownerContactRepository.keepNewest(item.name(), medium, medium == OwnerContact.Medium.PUSH ? PHONES_MAX : 1);
@@ -138,7 +142,7 @@ public class OwnerSubscriptionService {
     }
 
     private OwnerRequestResult<OwnerMessagePreferences> choices(OwnableItem item) {
-        return unitOfWork.readDatabaseOf(item.issued().brand(), () -> {
+        return databases.readOnly(item.issued().brand(), () -> {
             List<OwnerContact> contacts = ownerContactRepository.ofItem(item.name());
             Optional<OwnerContact> mailbox = contacts.stream()
                     .filter(contact -> contact.medium() == OwnerContact.Medium.MAIL)

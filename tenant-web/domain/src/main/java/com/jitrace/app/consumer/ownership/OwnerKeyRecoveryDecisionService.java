@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.SamePersonAccountFinder;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
@@ -28,6 +29,7 @@ public class OwnerKeyRecoveryDecisionService {
     public record CaseFile(OwnerKeyRecoveryCase request, OwnableItem item, OwnerKeyRecoveryCase.Stage stage) {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final ClosedBrandFinder closedBrandFinder;
     private final SamePersonAccountFinder samePersonAccountFinder;
     private final OwnableItemFinder ownableItemFinder;
@@ -38,6 +40,7 @@ public class OwnerKeyRecoveryDecisionService {
     @Inject
     OwnerKeyRecoveryDecisionService(
             UnitOfWork unitOfWork,
+            Databases databases,
             ClosedBrandFinder closedBrandFinder,
             SamePersonAccountFinder samePersonAccountFinder,
             OwnableItemFinder ownableItemFinder,
@@ -45,6 +48,7 @@ public class OwnerKeyRecoveryDecisionService {
             OwnerRecoveryRepository ownerRecoveryRepository,
             OwnershipOutboxQueries ownershipOutboxQueries) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.closedBrandFinder = closedBrandFinder;
         this.samePersonAccountFinder = samePersonAccountFinder;
         this.ownableItemFinder = ownableItemFinder;
@@ -79,7 +83,7 @@ public class OwnerKeyRecoveryDecisionService {
     }
 
     private Stream<CaseFile> files(OrganisationId brand, Supplier<List<OwnerKeyRecoveryCase>> cases) {
-        return unitOfWork.inDatabaseOf(brand, cases).stream()
+        return databases.inTransaction(brand, cases).stream()
                 .flatMap(one -> ownableItemFinder.find(one.getCode()).stream()
                         .map(item -> new CaseFile(
                                 one,

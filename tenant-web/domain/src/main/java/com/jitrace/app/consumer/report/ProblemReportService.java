@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.link.NewSecretLink;
 import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.organisation.link.SecretLinkService;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.text.Language;
@@ -61,6 +62,7 @@ public class ProblemReportService {
     }
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final ProblemReportRecipientFinder problemReportRecipientFinder;
     private final EventPublisher eventPublisher;
     private final Keyring keyring;
@@ -72,6 +74,7 @@ public class ProblemReportService {
     @Inject
     ProblemReportService(
             UnitOfWork unitOfWork,
+            Databases databases,
             ProblemReportRecipientFinder problemReportRecipientFinder,
             EventPublisher eventPublisher,
             Keyring keyring,
@@ -81,6 +84,7 @@ public class ProblemReportService {
             ProblemReportLinkHandler problemReportLinkHandler) {
         this.keyring = keyring;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.problemReportRecipientFinder = problemReportRecipientFinder;
         this.eventPublisher = eventPublisher;
         this.random = random;
@@ -125,7 +129,7 @@ public class ProblemReportService {
                 new ProblemReport.Names(unitOfWork.newId(), reference()), subject, words, unitOfWork.now());
         brand.ifPresent(
                 known -> known.item().ifPresentOrElse(report::concern, () -> report.concernProduct(known.productId())));
-        return unitOfWork.inDatabaseOf(reader.orElseThrow(), () -> {
+        return databases.inTransaction(reader.orElseThrow(), () -> {
             report.comeFrom(SourceNetwork.ofCaller().hash(keyring.derived(reader.orElseThrow())));
             return keep(report, photos, answered)
                     .<Outcome>map(code -> new NotReported(List.of(code)))
@@ -143,8 +147,8 @@ public class ProblemReportService {
 
         return problemReportRecipientFinder
                 .presentBrand(subject)
-                .filter(brand -> !unitOfWork
-                                .inDatabaseOf(brand.id(), () -> problemReportRepository.openLinkReports(subject, host))
+                .filter(brand -> !databases
+                                .inTransaction(brand.id(), () -> problemReportRepository.openLinkReports(subject, host))
                                 .isEmpty()
                         || report(
                                         subject,
@@ -185,13 +189,13 @@ public class ProblemReportService {
 
     /** The report with this token about this code. */
     public Optional<ProblemReport> find(ProblemReport.Subject subject, String token) {
-        return keeper(subject, token).flatMap(id -> unitOfWork.inDatabaseOf(id, () -> open(token)));
+        return keeper(subject, token).flatMap(id -> databases.inTransaction(id, () -> open(token)));
     }
 
     /** The same with its photos and the verdict of that time. */
     public Optional<ReportWithAttachments> file(ProblemReport.Subject subject, String token) {
         return keeper(subject, token)
-                .flatMap(id -> unitOfWork.inDatabaseOf(
+                .flatMap(id -> databases.inTransaction(
                         id,
                         () -> open(token)
                                 .filter(report -> !report.isErased())
@@ -205,7 +209,7 @@ public class ProblemReportService {
             return false;
         }
         return keeper(subject, token)
-                .map(id -> unitOfWork.inDatabaseOf(id, () -> {
+                .map(id -> databases.inTransaction(id, () -> {
                     Optional<ProblemReport> report =
                             open(token).filter(one -> one.status() != ProblemReportStatus.CLOSED && !one.isErased());
                     report.ifPresent(one -> one.reach(tidy, language));
@@ -217,7 +221,7 @@ public class ProblemReportService {
     /** Withdraws the report with this token and erases what the consumer sent; false when there is none. */
     public boolean erase(ProblemReport.Subject subject, String token) {
         return keeper(subject, token)
-                .map(id -> unitOfWork.inDatabaseOf(id, () -> {
+                .map(id -> databases.inTransaction(id, () -> {
                     List<String> ids =
                             open(token).map(ProblemReport::id).stream().toList();
                     problemReportRepository
@@ -234,7 +238,7 @@ public class ProblemReportService {
                 .brand(subject)
                 .map(ProblemReportRecipientFinder.Brand::id)
                 .filter(brand ->
-                        unitOfWork.inDatabaseOf(brand, () -> open(token).isPresent()))
+                        databases.inTransaction(brand, () -> open(token).isPresent()))
                 .or(problemReportRecipientFinder::operators);
     }
 

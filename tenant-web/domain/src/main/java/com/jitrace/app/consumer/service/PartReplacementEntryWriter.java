@@ -9,6 +9,7 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RefusalRollbackException;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.source.PartSource;
@@ -25,6 +26,7 @@ import java.util.Map;
 @ApplicationScoped
 public class PartReplacementEntryWriter {
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final ServiceBookService serviceBookService;
     private final PartSourceReader sources;
     private final ReplacementPartRepository replacementPartRepository;
@@ -33,11 +35,13 @@ public class PartReplacementEntryWriter {
     @Inject
     PartReplacementEntryWriter(
             UnitOfWork unitOfWork,
+            Databases databases,
             ServiceBookService serviceBookService,
             PartSourceReader sources,
             ReplacementPartRepository replacementPartRepository,
             ProductCatalogue productCatalogue) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.serviceBookService = serviceBookService;
         this.sources = sources;
         this.replacementPartRepository = replacementPartRepository;
@@ -98,7 +102,7 @@ public class PartReplacementEntryWriter {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public Map<String, PartSource> sourcesOfNewParts(ServiceBookService.OpenBook book) {
         Map<String, PartSource> byEntry = new HashMap<>();
-        for (ReplacementPartRepository.ServicePart part : unitOfWork.readDatabaseOf(
+        for (ReplacementPartRepository.ServicePart part : databases.readOnly(
                 book.item().issued().brand(),
                 () -> replacementPartRepository.ofItem(book.item().id()))) {
             ItemNumberRange.read(part.newItem())

@@ -10,6 +10,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.partner.PartnershipService;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -36,6 +37,7 @@ public class ServiceBookService {
     }
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OwnableItemFinder ownableItemFinder;
     private final OrganisationDirectory organisationDirectory;
     private final EventPublisher eventPublisher;
@@ -48,6 +50,7 @@ public class ServiceBookService {
     @Inject
     ServiceBookService(
             UnitOfWork unitOfWork,
+            Databases databases,
             OwnableItemFinder ownableItemFinder,
             OrganisationDirectory organisationDirectory,
             EventPublisher eventPublisher,
@@ -59,6 +62,7 @@ public class ServiceBookService {
         this.partnershipService = partnershipService;
         this.codeLookup = codeLookup;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.ownableItemFinder = ownableItemFinder;
         this.organisationDirectory = organisationDirectory;
         this.eventPublisher = eventPublisher;
@@ -94,15 +98,15 @@ public class ServiceBookService {
         IssuedItem item = book.item().issued();
 
         return !organisationDirectory.hasEnded(item.brand())
-                && unitOfWork.readDatabaseOf(
+                && databases.readOnly(
                         item.brand(),
                         () -> workshopRepository.isWorkshopFor(book.party(), item.productId(), unitOfWork.now()));
     }
 
     /** As the brand lists it, because the organisation of a listed partner has a suffix in its name. */
     String workshopName(OrganisationId brand, String party) {
-        return unitOfWork
-                .readDatabaseOf(brand, () -> partnershipRepository.name(party))
+        return databases
+                .readOnly(brand, () -> partnershipRepository.name(party))
                 .orElse(unitOfWork.user().organisationName());
     }
 
@@ -122,7 +126,7 @@ public class ServiceBookService {
                 book.get().party(),
                 workshopName(item.issued().brand(), book.get().party()),
                 false);
-        return fault(item, entry).or(() -> unitOfWork.inDatabaseOf(item.issued().brand(), () -> add(item, entry)));
+        return fault(item, entry).or(() -> databases.inTransaction(item.issued().brand(), () -> add(item, entry)));
     }
 
     /** Days may be one off, because the workshop's time zone is not that of the shop or of UTC. */
@@ -171,7 +175,7 @@ public class ServiceBookService {
             return Optional.of(AfterSalesRefusal.NOT_A_WORKSHOP);
         }
         OpenBook book = opened.get();
-        return unitOfWork.inDatabaseOf(book.item().issued().brand(), () -> {
+        return databases.inTransaction(book.item().issued().brand(), () -> {
             if (serviceEntryRepository.ofItem(book.item()).stream()
                     .noneMatch(entry -> entry.id().equals(id) && book.mayWithdraw(entry))) {
                 return Optional.of(AfterSalesRefusal.ENTRY);

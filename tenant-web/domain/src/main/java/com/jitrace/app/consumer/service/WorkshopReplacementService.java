@@ -4,6 +4,7 @@ import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.goods.outcome.RefusalRollbackException;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.assembly.PartSwap;
 import com.jitrace.app.supply.assembly.PartSwapRecorder;
@@ -17,6 +18,7 @@ import java.util.Optional;
 @ApplicationScoped
 class WorkshopReplacementService {
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final PartReplacementEntryWriter partReplacementEntryWriter;
     private final InnerPartFinder innerParts;
     private final PartSwapRecorder partSwapRecorder;
@@ -26,12 +28,14 @@ class WorkshopReplacementService {
     @Inject
     WorkshopReplacementService(
             UnitOfWork unitOfWork,
+            Databases databases,
             PartReplacementEntryWriter partReplacementEntryWriter,
             InnerPartFinder innerParts,
             PartSwapRecorder partSwapRecorder,
             SparePartInspector sparePartInspector,
             ItemCodeAccessService itemCodeAccessService) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.partReplacementEntryWriter = partReplacementEntryWriter;
         this.innerParts = innerParts;
         this.partSwapRecorder = partSwapRecorder;
@@ -102,7 +106,7 @@ class WorkshopReplacementService {
         return fault(book, entry)
                 .or(() -> Optional.of(new PartSwapRecorder.NotSwapped("", "repair.new-unusable"))
                         .filter(any -> !innerParts.isUsable(spare.item())))
-                .orElseGet(() -> unitOfWork.inDatabaseOf(item.issued().brand(), () -> {
+                .orElseGet(() -> databases.inTransaction(item.issued().brand(), () -> {
                     partReplacementEntryWriter.store(item, entry, 0, stored);
                     return new PartSwapRecorder.SwappedInside(
                             false,

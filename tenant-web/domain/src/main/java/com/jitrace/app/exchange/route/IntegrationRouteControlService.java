@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -26,6 +27,7 @@ public class IntegrationRouteControlService {
     private static final Duration FAILURE_IS_TASK_FOR = Duration.ofDays(30);
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final TeamService teamService;
     private final RouteKindRegistry routeKindRegistry;
     private final DueRouteTask dueRouteTask;
@@ -36,6 +38,7 @@ public class IntegrationRouteControlService {
     @Inject
     IntegrationRouteControlService(
             UnitOfWork unitOfWork,
+            Databases databases,
             TeamService teamService,
             RouteKindRegistry routeKindRegistry,
             DueRouteTask dueRouteTask,
@@ -43,6 +46,7 @@ public class IntegrationRouteControlService {
             RouteReceiptRepository routeReceiptRepository,
             IntegrationRouteRepository integrationRouteRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.teamService = teamService;
         this.routeKindRegistry = routeKindRegistry;
         this.dueRouteTask = dueRouteTask;
@@ -137,7 +141,7 @@ public class IntegrationRouteControlService {
     }
 
     private <T> T asAdministrator(Supplier<T> work) {
-        return unitOfWork.inDatabaseOf(teamService.leader().organisation(), work);
+        return databases.inTransaction(teamService.leader().organisation(), work);
     }
 
     /** The newest first. */

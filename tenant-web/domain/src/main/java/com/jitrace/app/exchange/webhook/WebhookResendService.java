@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,6 +21,7 @@ public class WebhookResendService {
     private static final MemoryWorkSlots TESTS = new MemoryWorkSlots("webhook tests", 8, 2_000);
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final TeamService teamService;
     private final WebhookMessageQueue webhookMessageQueue;
     private final WebhookMessageSender webhookMessageSender;
@@ -30,6 +32,7 @@ public class WebhookResendService {
     @Inject
     WebhookResendService(
             UnitOfWork unitOfWork,
+            Databases databases,
             TeamService teamService,
             WebhookMessageQueue webhookMessageQueue,
             WebhookMessageSender webhookMessageSender,
@@ -37,6 +40,7 @@ public class WebhookResendService {
             WebhookMessageRepository webhookMessageRepository,
             WebhookRepository webhookRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.teamService = teamService;
         this.webhookMessageQueue = webhookMessageQueue;
         this.webhookMessageSender = webhookMessageSender;
@@ -47,8 +51,8 @@ public class WebhookResendService {
 
     public Optional<WebhookAttempt> test(String webhook) {
         OrganisationId self = teamService.leader().organisation();
-        return unitOfWork
-                .readDatabaseOf(self, () -> webhookMessageQueue.find(webhook))
+        return databases
+                .readOnly(self, () -> webhookMessageQueue.find(webhook))
                 .map(found -> TESTS.work(() -> webhookMessageSender.test(self, found, testMessage(found))));
     }
 
@@ -76,7 +80,7 @@ public class WebhookResendService {
     }
 
     private Optional<Long> requeue(String webhook, LongSupplier requeueMessages) {
-        return unitOfWork.inDatabaseOf(
+        return databases.inTransaction(
                 teamService.leader().organisation(),
                 () -> webhookRepository.lock(webhook).map(found -> {
                     found.endPause();

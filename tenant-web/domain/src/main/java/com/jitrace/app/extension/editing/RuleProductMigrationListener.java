@@ -6,6 +6,7 @@ import com.jitrace.app.extension.ruleset.RuleSetRepository;
 import com.jitrace.app.organisation.event.DomainEvent;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -26,6 +27,7 @@ import java.util.Set;
 @ApplicationScoped
 class RuleProductMigrationListener implements DomainEventListener {
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final RuleSetRepository ruleSets;
     private final RuleProductResolver ruleProductResolver;
@@ -35,12 +37,14 @@ class RuleProductMigrationListener implements DomainEventListener {
     @Inject
     RuleProductMigrationListener(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             RuleSetRepository ruleSets,
             RuleProductResolver ruleProductResolver,
             CommitmentFactory commitmentFactory,
             Outbox outbox) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.ruleSets = ruleSets;
         this.ruleProductResolver = ruleProductResolver;
@@ -61,7 +65,7 @@ class RuleProductMigrationListener implements DomainEventListener {
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
         String party = organisationDirectory.brandParty(brand);
-        return unitOfWork.inDatabaseOf(brand, () -> {
+        return databases.inTransaction(brand, () -> {
             RuleSetDraft draft = ruleSets.lockDraft();
             if (ruleSets.hasPending()) {
                 return Result.TRY_LATER;

@@ -15,6 +15,7 @@ import com.jitrace.app.goods.serial.store.LinkedCodeRepository;
 import com.jitrace.app.goods.serial.store.SerialCipher;
 import com.jitrace.app.goods.serial.store.SerialIndexRepository;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.PartyScope;
@@ -78,6 +79,7 @@ public class LabelLinkService {
     private record TextGroup(String ref, String gtin, LabelLink link) {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final CodeLookup codeLookup;
     private final OrganisationDirectory organisationDirectory;
     private final ReadModelQueries readModelQueries;
@@ -90,6 +92,7 @@ public class LabelLinkService {
     @Inject
     LabelLinkService(
             UnitOfWork unitOfWork,
+            Databases databases,
             CodeLookup codeLookup,
             OrganisationDirectory organisationDirectory,
             ReadModelQueries readModelQueries,
@@ -99,6 +102,7 @@ public class LabelLinkService {
             SerialIndexRepository serialIndexRepository,
             LinkedCodeRepository linkedCodeRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.codeLookup = codeLookup;
         this.organisationDirectory = organisationDirectory;
         this.readModelQueries = readModelQueries;
@@ -140,7 +144,7 @@ public class LabelLinkService {
                 || organisationDirectory
                         .findParty(self, item.brand(), PartyScope.NOT_DECLINED)
                         .filter(party -> new AuthorisedProducers(
-                                        unitOfWork.readDatabaseOf(item.brand(), readModelQueries::authorisations),
+                                        databases.readOnly(item.brand(), readModelQueries::authorisations),
                                         unitOfWork.now())
                                 .makes(party.id(), item.productId()))
                         .isPresent();
@@ -153,8 +157,8 @@ public class LabelLinkService {
         }
         List<BatchItems> items = ItemListJoiner.joined(
                 labels.stream().map(label -> only(label.named().orElseThrow())));
-        ItemSet unreleased = ItemSet.ofItems(unitOfWork
-                .readDatabaseOf(
+        ItemSet unreleased = ItemSet.ofItems(databases
+                .readOnly(
                         links.brand,
                         () -> pendingGoodsStateReader
                                 .read(new PendingGoodsStateReader.Wanted(items, List.of(), false))
@@ -225,7 +229,7 @@ public class LabelLinkService {
     private boolean areRandom(IssuedItem item, Set<PrintedSerial> serials) {
         SerialGuessability spread = new SerialGuessability();
         serials.forEach(serial -> spread.add(serial.text()));
-        return unitOfWork.readDatabaseOf(
+        return databases.readOnly(
                 item.brand(),
                 () -> serialAdoptionPermitRepository
                                 .find(item.gtin().value())

@@ -8,6 +8,7 @@ import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -33,6 +34,7 @@ class SerialAdoptionRights {
     }
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final ProductCatalogue productCatalogue;
     private final ReadModelQueries readModelQueries;
@@ -43,6 +45,7 @@ class SerialAdoptionRights {
     @Inject
     SerialAdoptionRights(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             ProductCatalogue productCatalogue,
             ReadModelQueries readModelQueries,
@@ -50,6 +53,7 @@ class SerialAdoptionRights {
             SerialAdoptionPermitRepository serialAdoptionPermitRepository,
             SerialAdoptionRepository serialAdoptionRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.productCatalogue = productCatalogue;
         this.readModelQueries = readModelQueries;
@@ -70,14 +74,14 @@ class SerialAdoptionRights {
     private Optional<Right> of(Party party, Product product) {
         SignedInUser who = unitOfWork.user();
         Optional<SerialAdoptionPermit> permit =
-                unitOfWork.readDatabaseOf(party.tenant(), () -> serialAdoptionPermitRepository.find(product.gtin()));
+                databases.readOnly(party.tenant(), () -> serialAdoptionPermitRepository.find(product.gtin()));
         boolean random = permit.filter(one -> !one.guessable()).isPresent();
         if (party.tenant().equals(who.organisation())) {
             return Optional.of(new Right(product, who, "", random || who.has(Role.BRAND_ADMIN)))
                     .filter(own -> who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER));
         }
         AuthorisedProducers makers = new AuthorisedProducers(
-                unitOfWork.readDatabaseOf(party.tenant(), readModelQueries::authorisations), unitOfWork.now());
+                databases.readOnly(party.tenant(), readModelQueries::authorisations), unitOfWork.now());
         return permit.filter(one -> makers.makes(party.id(), product.id()))
                 .flatMap(one -> accountService.byId(one.grantedBy()))
                 .map(granter -> new Right(product, granter, party.id(), random));

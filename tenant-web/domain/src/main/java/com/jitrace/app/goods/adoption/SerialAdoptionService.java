@@ -6,6 +6,7 @@ import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.store.SerialCipher;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.SaveResult;
@@ -29,6 +30,7 @@ public class SerialAdoptionService {
     public static final String TAKEN = "serials.taken";
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final SerialAdoptionRights serialAdoptionRights;
     private final SerialAdoptionWriter serialAdoptionWriter;
     private final CodeLookup codeLookup;
@@ -37,11 +39,13 @@ public class SerialAdoptionService {
     @Inject
     SerialAdoptionService(
             UnitOfWork unitOfWork,
+            Databases databases,
             SerialAdoptionRights serialAdoptionRights,
             SerialAdoptionWriter serialAdoptionWriter,
             CodeLookup codeLookup,
             CodeBatchRepository codeBatchRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.serialAdoptionRights = serialAdoptionRights;
         this.serialAdoptionWriter = serialAdoptionWriter;
         this.codeLookup = codeLookup;
@@ -65,7 +69,7 @@ public class SerialAdoptionService {
     /** Throws {@link AdoptionRefusedException}. */
     SerialList begin(String gtin, SerialListOptions form) {
         SerialAdoptionRights.Right right = serialAdoptionRights.of(gtin);
-        Set<String> batches = Set.copyOf(unitOfWork.readDatabaseOf(right.brand(), codeBatchRepository::refs));
+        Set<String> batches = Set.copyOf(databases.readOnly(right.brand(), codeBatchRepository::refs));
         return new SerialList(
                 serialAdoptionRights,
                 right,

@@ -17,6 +17,7 @@ import com.jitrace.app.goods.serial.store.SerialIndexEntry;
 import com.jitrace.app.goods.serial.store.SerialIndexRepository;
 import com.jitrace.app.goods.serial.store.SerialTextReader;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -40,6 +41,7 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class SerialAdoptionWriter {
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final BatchRefGenerator batchRefGenerator;
     private final SerialTextReader serialTextReader;
     private final QuotaReservation quota;
@@ -54,6 +56,7 @@ class SerialAdoptionWriter {
     @Inject
     SerialAdoptionWriter(
             UnitOfWork unitOfWork,
+            Databases databases,
             BatchRefGenerator batchRefGenerator,
             SerialTextReader serialTextReader,
             QuotaReservation quota,
@@ -65,6 +68,7 @@ class SerialAdoptionWriter {
             CodeBatchRepository codeBatchRepository,
             LicenceAndAuthorisationQueries licenceAndAuthorisationQueries) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.batchRefGenerator = batchRefGenerator;
         this.serialTextReader = serialTextReader;
         this.hiddenCodeRangeRepository = hiddenCodeRangeRepository;
@@ -80,9 +84,9 @@ class SerialAdoptionWriter {
     /** Creates it the first time; call it outside transactions. */
     SerialCipher secret(OrganisationId brand) {
         Supplier<Optional<SerialCipher>> read = () -> serialTextReader.secret(brand);
-        return unitOfWork.readDatabaseOf(brand, read).orElseGet(() -> {
-            unitOfWork.inDatabaseOf(brand, () -> serialTextReader.createSecret(brand));
-            return unitOfWork.readDatabaseOf(brand, read).orElseThrow();
+        return databases.readOnly(brand, read).orElseGet(() -> {
+            databases.inTransaction(brand, () -> serialTextReader.createSecret(brand));
+            return databases.readOnly(brand, read).orElseThrow();
         });
     }
 
@@ -103,7 +107,7 @@ class SerialAdoptionWriter {
 
     /** One transaction in which no other reserves codes of the brand. */
     <T> T alone(OrganisationId brand, Supplier<T> work) {
-        return unitOfWork.inDatabaseOf(brand, () -> {
+        return databases.inTransaction(brand, () -> {
             quota.alone();
             return work.get();
         });

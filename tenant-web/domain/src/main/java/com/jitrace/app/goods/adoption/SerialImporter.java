@@ -10,8 +10,8 @@ import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.importing.Importer;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.CellValueKind;
 import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.HeadingRowFilter;
@@ -62,18 +62,18 @@ public class SerialImporter implements Importer {
             ImportField.of(GTIN, ColumnHeaderDictionary.GTIN),
             ImportField.of(HIDDEN_CODE, ColumnHeaderDictionary.HIDDEN_CODE));
 
-    private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final SerialAdoptionService serialAdoptionService;
     private final SerialTextReader serialTextReader;
     private final SerialIndexRepository serialIndexRepository;
 
     @Inject
     SerialImporter(
-            UnitOfWork unitOfWork,
+            Databases databases,
             SerialAdoptionService serialAdoptionService,
             SerialTextReader serialTextReader,
             SerialIndexRepository serialIndexRepository) {
-        this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.serialAdoptionService = serialAdoptionService;
         this.serialTextReader = serialTextReader;
         this.serialIndexRepository = serialIndexRepository;
@@ -171,10 +171,10 @@ public class SerialImporter implements Importer {
         Map<PrintedSerial, FieldRow> innerCodes = readInnerCodes(check, list, rows, firstLines);
         OrganisationId brand = list.right.brand();
         if (!serials.isEmpty()) {
-            unitOfWork.readDatabaseOf(brand, list::requireAllowed);
+            databases.readOnly(brand, list::requireAllowed);
         }
-        unitOfWork
-                .readDatabaseOf(
+        databases
+                .readOnly(
                         brand,
                         () -> serialTextReader
                                 .secret(brand)

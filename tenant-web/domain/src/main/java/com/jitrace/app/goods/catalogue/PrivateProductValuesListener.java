@@ -8,9 +8,9 @@ import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.notification.NotificationCreator;
 import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -23,7 +23,7 @@ import java.util.Set;
 class PrivateProductValuesListener implements DomainEventListener {
     private static final int PRODUCTS_AT_ONCE_MAX = 200;
 
-    private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final ProductRepository productRepository;
     private final ProductVersionWriter productVersionWriter;
@@ -31,12 +31,12 @@ class PrivateProductValuesListener implements DomainEventListener {
 
     @Inject
     PrivateProductValuesListener(
-            UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             ProductRepository productRepository,
             ProductVersionWriter productVersionWriter,
             EventPublisher eventPublisher) {
-        this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.productRepository = productRepository;
         this.productVersionWriter = productVersionWriter;
@@ -65,11 +65,11 @@ class PrivateProductValuesListener implements DomainEventListener {
 
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
-        List<String> ids = unitOfWork.readDatabaseOf(brand, productRepository::idsWithOwnValues);
+        List<String> ids = databases.readOnly(brand, productRepository::idsWithOwnValues);
         for (int from = 0; from < ids.size(); from += PRODUCTS_AT_ONCE_MAX) {
             List<String> some = ids.subList(from, Math.min(ids.size(), from + PRODUCTS_AT_ONCE_MAX));
             String party = organisationDirectory.brandParty(brand);
-            unitOfWork.inDatabaseOf(brand, () -> {
+            databases.inTransaction(brand, () -> {
                 productVersionWriter.sendWithoutAuthor(brand, party, changes(some, event));
                 return true;
             });

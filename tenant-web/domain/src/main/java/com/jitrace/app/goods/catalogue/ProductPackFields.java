@@ -59,8 +59,7 @@ public class ProductPackFields {
     }
 
     private boolean isUsed(PackDescription pack) {
-        return unitOfWork.readDatabaseOf(
-                unitOfWork.user().organisation(), () -> productRepository.anyUsesFieldsOf(pack));
+        return unitOfWork.readOnly(() -> productRepository.anyUsesFieldsOf(pack));
     }
 
     /** Also the values of packs that are off or gone. */

@@ -99,7 +99,7 @@ public class TranslationImporter implements Importer {
 
     @Override
     public Writer check(ImportFileCheck check) {
-        unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), () -> draft(check));
+        unitOfWork.readOnly(() -> draft(check));
         String party = organisationDirectory.brandParty(unitOfWork.user().organisation());
         // drafted again in the transaction, so that a product that was changed meanwhile keeps that change
         return run -> unitOfWork.inTransaction(() ->

@@ -14,6 +14,7 @@ import com.jitrace.app.organisation.link.SecretLink;
 import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.organisation.link.SecretLinkService;
 import com.jitrace.app.organisation.session.RequestOrigin;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -54,6 +55,7 @@ public class CodeDownloadService {
     public record NoExport() implements Linking {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final SecurityLog log;
     private final JobService jobService;
     private final AccessGrantorValidityQueries accessGrantorValidityQueries;
@@ -66,6 +68,7 @@ public class CodeDownloadService {
     @Inject
     CodeDownloadService(
             UnitOfWork unitOfWork,
+            Databases databases,
             SecurityLog log,
             JobService jobService,
             AccessGrantorValidityQueries accessGrantorValidityQueries,
@@ -75,6 +78,7 @@ public class CodeDownloadService {
             CodeDownloadLinkHandler codeDownloadLinkHandler) {
         this.accessGrantorValidityQueries = accessGrantorValidityQueries;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.log = log;
         this.jobService = jobService;
 
@@ -105,7 +109,7 @@ public class CodeDownloadService {
         SignedInUser who = unitOfWork.user();
         AccessGrantor maker = accessGrantorValidityQueries.ofLink(who);
 
-        return unitOfWork.inDatabaseOf(who.organisation(), () -> {
+        return databases.inTransaction(who.organisation(), () -> {
             jobRepository.lock(job);
             long given = secretLinkService.count(SecretLinkPurpose.CODE_DOWNLOAD, job);
             if (given >= LINKS_MAX) {
@@ -123,7 +127,7 @@ public class CodeDownloadService {
         return secretLinkService
                 .openAt(who.organisation(), token, codeDownloadLinkHandler)
                 .flatMap(link -> fileOf(link.subject())
-                        .filter(file -> unitOfWork.inDatabaseOf(who.organisation(), () -> use(link, who, file))));
+                        .filter(file -> databases.inTransaction(who.organisation(), () -> use(link, who, file))));
     }
 
     private boolean use(SecretLink link, SignedInUser who, JobService.Readable file) {

@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -142,6 +143,7 @@ public class ItemCodeAccessService {
     }
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final BatchCache batchCache;
     private final CodeBatchIssuerRepository codeBatchIssuerRepository;
     private final OrganisationDirectory organisationDirectory;
@@ -153,6 +155,7 @@ public class ItemCodeAccessService {
     @Inject
     ItemCodeAccessService(
             UnitOfWork unitOfWork,
+            Databases databases,
             BatchCache batchCache,
             CodeBatchIssuerRepository codeBatchIssuerRepository,
             OrganisationDirectory organisationDirectory,
@@ -161,6 +164,7 @@ public class ItemCodeAccessService {
             CodeDownloadRepository codeDownloadRepository,
             PartnershipRepository partnershipRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.batchCache = batchCache;
         this.codeBatchIssuerRepository = codeBatchIssuerRepository;
         this.organisationDirectory = organisationDirectory;
@@ -192,11 +196,11 @@ public class ItemCodeAccessService {
                 return organisationDirectory
                         .findParty(reader, brand, PartyScope.NOT_DECLINED)
                         .flatMap(party ->
-                                unitOfWork.inDatabaseOf(brand, () -> openForPartner(party, name, purpose, ref, count)));
+                                databases.inTransaction(brand, () -> openForPartner(party, name, purpose, ref, count)));
             }
             return Optional.of(
                     purpose.isLogged()
-                            ? unitOfWork.inDatabaseOf(brand, () -> openOwn(brand, purpose, ref, count))
+                            ? databases.inTransaction(brand, () -> openOwn(brand, purpose, ref, count))
                             : new RevealedCodes(batch, purpose));
         });
     }
@@ -206,8 +210,8 @@ public class ItemCodeAccessService {
         return findBatch(ref)
                 .flatMap(batch -> organisationDirectory
                         .findParty(partner, batch.brand(), PartyScope.NOT_DECLINED)
-                        .filter(party -> unitOfWork.readDatabaseOf(
-                                batch.brand(), () -> allows(party.id(), CodePurpose.EVENTS, batch))))
+                        .filter(party ->
+                                databases.readOnly(batch.brand(), () -> allows(party.id(), CodePurpose.EVENTS, batch))))
                 .isPresent();
     }
 
@@ -243,7 +247,7 @@ public class ItemCodeAccessService {
         BatchCache.Batch batch = batch(ref).orElseThrow();
         String name = organisationDirectory.find(customer).orElseThrow().name();
         CodePurpose purpose = CodePurpose.SUPPLIED_ITEMS;
-        return unitOfWork.inDatabaseOf(batch.facts().brand(), () -> {
+        return databases.inTransaction(batch.facts().brand(), () -> {
             long total = addRead(customer.value(), purpose, ref, count);
             log.recordOfPartner(name, SecurityEvent.Kind.CODES_READ, subject(purpose, ref, total));
             return new RevealedCodes(batch, purpose);

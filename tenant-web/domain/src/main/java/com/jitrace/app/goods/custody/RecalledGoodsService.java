@@ -4,6 +4,7 @@ import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.selection.AccessCheckedCodeResolver;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -45,6 +46,7 @@ public class RecalledGoodsService {
     }
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final AccessCheckedCodeResolver accessCheckedCodeResolver;
     private final ReadModelQueries readModelQueries;
@@ -54,6 +56,7 @@ public class RecalledGoodsService {
     @Inject
     RecalledGoodsService(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             AccessCheckedCodeResolver accessCheckedCodeResolver,
             ReadModelQueries readModelQueries,
@@ -61,6 +64,7 @@ public class RecalledGoodsService {
             RecalledItemFinder recalledItemFinder) {
         this.recalledItemFinder = recalledItemFinder;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.accessCheckedCodeResolver = accessCheckedCodeResolver;
         this.readModelQueries = readModelQueries;
@@ -84,17 +88,17 @@ public class RecalledGoodsService {
                 continue;
             }
             List<RecalledItemFinder.Hull> hulls =
-                    unitOfWork.inDatabaseOf(self, () -> itemRunRepository.boundsAt(party.id())).stream()
+                    databases.inTransaction(self, () -> itemRunRepository.boundsAt(party.id())).stream()
                             .flatMap(items -> hull(self, items).stream())
                             .toList();
             List<RecalledItemFinder.Found> flagged = flagged(party.tenant(), hulls);
-            all.addAll(unitOfWork.inDatabaseOf(self, () -> held(party, flagged)));
+            all.addAll(databases.inTransaction(self, () -> held(party, flagged)));
         }
         return all;
     }
 
     private boolean hasRecalls(OrganisationId brand) {
-        return unitOfWork.readDatabaseOf(
+        return databases.readOnly(
                 brand, () -> !readModelQueries.recallsInForce().isEmpty());
     }
 
@@ -116,7 +120,7 @@ public class RecalledGoodsService {
     }
 
     private List<RecalledItemFinder.Found> flagged(OrganisationId brand, List<RecalledItemFinder.Hull> hulls) {
-        return hulls.isEmpty() ? List.of() : unitOfWork.readDatabaseOf(brand, () -> recalledItemFinder.among(hulls));
+        return hulls.isEmpty() ? List.of() : databases.readOnly(brand, () -> recalledItemFinder.among(hulls));
     }
 
     private List<Recalled> held(Party party, List<RecalledItemFinder.Found> flagged) {

@@ -8,6 +8,7 @@ import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -68,6 +69,7 @@ public class DeliveryReceiptService {
     }
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final IncomingPieceFinder incomingPieceFinder;
     private final DeliveryScanResolver deliveryScanResolver;
     private final ReceiptEntryBuilder receiptEntryBuilder;
@@ -77,12 +79,14 @@ public class DeliveryReceiptService {
     @Inject
     DeliveryReceiptService(
             UnitOfWork unitOfWork,
+            Databases databases,
             IncomingPieceFinder incomingPieceFinder,
             DeliveryScanResolver deliveryScanResolver,
             ReceiptEntryBuilder receiptEntryBuilder,
             DeliveryReportWriter deliveryReportWriter,
             DeliveryDiscrepancyRepository deliveryDiscrepancyRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.incomingPieceFinder = incomingPieceFinder;
         this.deliveryScanResolver = deliveryScanResolver;
         this.receiptEntryBuilder = receiptEntryBuilder;
@@ -181,7 +185,7 @@ public class DeliveryReceiptService {
             return new NotReceived(refusals);
         }
         Set<String> own = deliveryReportWriter.own(self);
-        return unitOfWork.inDatabaseOf(self, () -> {
+        return databases.inTransaction(self, () -> {
             DeliveryReportWriter.Subjects subjects = deliveryReportWriter.subjects(own, said);
             Receipt receipt = subjects.refusals().isEmpty()
                     ? write(who, where, goods, comparison, subjects)

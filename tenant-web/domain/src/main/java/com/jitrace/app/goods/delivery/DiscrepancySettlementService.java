@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -54,6 +55,7 @@ public class DiscrepancySettlementService {
     }
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final DamagedOrMissingPieceTracker damagedOrMissingPieceTracker;
     private final DiscrepancySettlementPlanner discrepancySettlementPlanner;
     private final MovementRules rules;
@@ -63,12 +65,14 @@ public class DiscrepancySettlementService {
     @Inject
     DiscrepancySettlementService(
             UnitOfWork unitOfWork,
+            Databases databases,
             DamagedOrMissingPieceTracker damagedOrMissingPieceTracker,
             DiscrepancySettlementPlanner discrepancySettlementPlanner,
             MovementRules rules,
             EventPublisher eventPublisher,
             DeliveryReportRepository deliveryReportRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.damagedOrMissingPieceTracker = damagedOrMissingPieceTracker;
         this.discrepancySettlementPlanner = discrepancySettlementPlanner;
         this.rules = rules;
@@ -99,13 +103,13 @@ public class DiscrepancySettlementService {
     private List<List<DamagedOrMissingPieces>> lines(
             SignedInUser who, Supplier<List<DamagedOrMissingGoodsReport>> reports) {
         OrganisationId self = who.organisation();
-        unitOfWork.inDatabaseOf(self, () -> {
+        databases.inTransaction(self, () -> {
             damagedOrMissingPieceTracker
                     .endWhatEnded(unitOfWork.now())
                     .forEach(report -> eventPublisher.publish(report.change()));
             return true;
         });
-        return unitOfWork.inDatabaseOf(
+        return databases.inTransaction(
                 self,
                 () -> reports.get().stream()
                         .map(report -> damagedOrMissingPieceTracker.lines(who, report))
@@ -122,12 +126,12 @@ public class DiscrepancySettlementService {
         SignedInUser who = unitOfWork.user();
         OrganisationId self = who.organisation();
         Optional<DamagedOrMissingGoodsReport> found =
-                unitOfWork.inDatabaseOf(self, () -> deliveryReportRepository.find(id));
+                databases.inTransaction(self, () -> deliveryReportRepository.find(id));
         if (found.isEmpty()) {
             return new NotSettled(UNKNOWN);
         }
         ItemSet pieces =
-                unitOfWork.inDatabaseOf(self, () -> damagedOrMissingPieceTracker.open(who, found.get(), decision));
+                databases.inTransaction(self, () -> damagedOrMissingPieceTracker.open(who, found.get(), decision));
         if (pieces.isEmpty()) {
             return new NotSettled("delivery.not-now");
         }
@@ -136,7 +140,7 @@ public class DiscrepancySettlementService {
         Optional<MovementRefusal> refusal = discrepancySettlementPlanner.movements(self, planned, where).stream()
                 .flatMap(movement -> rules.firstRefusals(self, movement).stream())
                 .findFirst();
-        return unitOfWork.inDatabaseOf(
+        return databases.inTransaction(
                 self, () -> settle(who, new Choice(id, decision, pieces, where), planned, refusal));
     }
 

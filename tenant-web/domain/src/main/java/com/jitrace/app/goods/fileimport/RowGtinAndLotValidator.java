@@ -9,8 +9,8 @@ import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ItemRunBuffer;
 import com.jitrace.app.sync.readmodel.ItemRunTable;
 import com.jitrace.app.sync.readmodel.ItemRunTableRepository;
@@ -46,13 +46,13 @@ public class RowGtinAndLotValidator {
         }
     }
 
-    private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final LotRepository lots;
     private final ItemRunTableRepository itemRunTableRepository;
 
     @Inject
-    RowGtinAndLotValidator(UnitOfWork unitOfWork, LotRepository lots, ItemRunTableRepository itemRunTableRepository) {
-        this.unitOfWork = unitOfWork;
+    RowGtinAndLotValidator(Databases databases, LotRepository lots, ItemRunTableRepository itemRunTableRepository) {
+        this.databases = databases;
         this.lots = lots;
         this.itemRunTableRepository = itemRunTableRepository;
     }
@@ -126,7 +126,7 @@ public class RowGtinAndLotValidator {
 
     /** Returns the label of each item's lot; an item without a lot is left out. */
     private Map<IssuedItem, String> labels(OrganisationId brand, List<IssuedItem> items) {
-        return unitOfWork.readDatabaseOf(brand, () -> {
+        return databases.readOnly(brand, () -> {
             ItemRunBuffer runs = itemRunTableRepository.buffer(ItemRunTable.READ_MODEL);
             Function<IssuedItem, ItemStateRun.Span> span = item -> new ItemStateRun.Span(item.index(), item.index());
             items.stream()
@@ -147,7 +147,7 @@ public class RowGtinAndLotValidator {
 
     /** Returns the labels of all lots of a product. */
     private List<String> labelsOf(OrganisationId brand, String product) {
-        return unitOfWork.readDatabaseOf(
+        return databases.readOnly(
                 brand, () -> lots.of(product).stream().map(ProductionLot::label).toList());
     }
 }

@@ -18,12 +18,14 @@ public final class RowLotValidator {
     private record LotName(String product, String label) {}
 
     private final UnitOfWork unitOfWork;
+
     private final LotRepository lotRepository;
     private final Map<LotName, LotDates> days = new HashMap<>();
     private final Map<Map.Entry<String, MovementAction.Release>, Optional<FieldFault>> faults = new HashMap<>();
 
     public RowLotValidator(UnitOfWork unitOfWork, LotRepository lotRepository) {
         this.unitOfWork = unitOfWork;
+
         this.lotRepository = lotRepository;
     }
 
@@ -31,8 +33,7 @@ public final class RowLotValidator {
         return release.lot()
                 .flatMap(label -> faults.computeIfAbsent(
                         Map.entry(product, release),
-                        first -> unitOfWork.readDatabaseOf(
-                                unitOfWork.user().organisation(), () -> add(product, label, release.days()))));
+                        first -> unitOfWork.readOnly(() -> add(product, label, release.days()))));
     }
 
     private Optional<FieldFault> add(String product, String label, LotDates stated) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.lot;
 
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -21,6 +22,7 @@ public class ContractLotOpener implements PreSubmitDataTransfer {
     private static final int PENDING_ROWS_MAX = 5_000;
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final LotRepository lotRepository;
     private final Outbox outbox;
@@ -29,11 +31,13 @@ public class ContractLotOpener implements PreSubmitDataTransfer {
     @Inject
     ContractLotOpener(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             LotRepository lotRepository,
             Outbox outbox,
             PartQueries partQueries) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.lotRepository = lotRepository;
         this.outbox = outbox;
@@ -43,7 +47,7 @@ public class ContractLotOpener implements PreSubmitDataTransfer {
     /** Returns the lot's id; repeatable. The caller has checked that the user may release this product. Call it outside transactions. */
     public String open(OrganisationId brand, String product, String label, LotDates days) {
         String party = organisationDirectory.brandParty(brand);
-        return unitOfWork.inDatabaseOf(brand, () -> {
+        return databases.inTransaction(brand, () -> {
             LotRepository.Named lot = lotRepository.named(product, label);
             lotRepository.addDays(lot.id(), days);
             lot.opening().ifPresent(opening -> outbox.add(brand, party, "lot", unitOfWork.user(), List.of(opening)));
@@ -64,7 +68,7 @@ public class ContractLotOpener implements PreSubmitDataTransfer {
                 .filter(this::concerns)
                 .flatMap(release -> ((ReleaseStatement) release).lot().stream())
                 .collect(Collectors.toSet());
-        if (!named.isEmpty() && unitOfWork.inDatabaseOf(tenant, () -> isAnyPending(named))) {
+        if (!named.isEmpty() && databases.inTransaction(tenant, () -> isAnyPending(named))) {
             throw new PreSubmitDataTransfer.TooEarly();
         }
     }

@@ -110,7 +110,7 @@ public class LotService {
 
     List<Checked> preview(List<Typed> rows, Consumer<FieldFault> faults) {
         List<PackFieldSet> fields = fields();
-        return unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), () -> checkAll(rows, fields, faults));
+        return unitOfWork.readOnly(() -> checkAll(rows, fields, faults));
     }
 
     private List<Checked> checkAll(List<Typed> rows, List<PackFieldSet> fields, Consumer<FieldFault> faults) {

@@ -11,6 +11,7 @@ import com.jitrace.app.goods.selection.ResolvedSelection;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -43,6 +44,7 @@ class CorrectionPlanner {
     private final EventRecorder eventRecorder;
     private final SelectionResolver resolver;
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final MovementQueries movementQueries;
     private final UnitRepository unitRepository;
 
@@ -53,9 +55,11 @@ class CorrectionPlanner {
             EventRecorder eventRecorder,
             SelectionResolver resolver,
             UnitOfWork unitOfWork,
+            Databases databases,
             MovementQueries movementQueries,
             UnitRepository unitRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.resolver = resolver;
         this.ownCertifiedEntryFinder = ownCertifiedEntryFinder;
         this.rules = rules;
@@ -78,15 +82,14 @@ class CorrectionPlanner {
         }
         ItemSet named = ownCertifiedEntryFinder.items(self, certified);
         Set<String> entries = entries(certified).collect(Collectors.toSet());
-        LatestItemSteps last = unitOfWork
-                .readDatabaseOf(self, () -> new LatestItemSteps(movementQueries.journeys(named.items())))
+        LatestItemSteps last = databases
+                .readOnly(self, () -> new LatestItemSteps(movementQueries.journeys(named.items())))
                 .that(step -> entries.contains(step.entry()));
         if (!last.canBeCorrected(unitOfWork.now())) {
             return refusedAsFinal(last);
         }
-        List<CorrectionImpact> reversals = new ArrayList<>(unitOfWork
-                .readDatabaseOf(self, () -> last.reversals(unitRepository))
-                .orElse(List.of()));
+        List<CorrectionImpact> reversals = new ArrayList<>(
+                databases.readOnly(self, () -> last.reversals(unitRepository)).orElse(List.of()));
         reversals.add(
                 new CorrectionImpact(certified.entry(0), Optional.empty(), ItemSet.NONE, named.without(last.items())));
         return correct(who, certified, reversals, where);
@@ -138,7 +141,7 @@ class CorrectionPlanner {
             return MovementPlan.refused("", "capture.one-brand");
         }
         String party = named.shares().getFirst().party().id();
-        LatestItemSteps last = unitOfWork.readDatabaseOf(
+        LatestItemSteps last = databases.readOnly(
                 self, () -> new LatestItemSteps(movementQueries.journeys(SelectionBrandShare.itemsOf(named.shares()))));
         if (!last.allAre(step -> step.author().equals(party))) {
             return MovementPlan.refused("", "capture.moved-on");
@@ -148,8 +151,8 @@ class CorrectionPlanner {
         } else if (!last.canBeCorrected(unitOfWork.now())) {
             return refusedAsFinal(last);
         }
-        return unitOfWork
-                .readDatabaseOf(self, () -> last.reversals(unitRepository))
+        return databases
+                .readOnly(self, () -> last.reversals(unitRepository))
                 .map(reversals -> plan(who, reversals, named.shares(), command.where()))
                 .orElseGet(() -> MovementPlan.refused("", "capture.part-of-unit"));
     }

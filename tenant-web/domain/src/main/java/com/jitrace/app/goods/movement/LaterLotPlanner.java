@@ -10,7 +10,7 @@ import com.jitrace.app.goods.selection.ResolvedSelection;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.release.UnnamedLotQueries;
 import com.jitrace.chain.entry.AuthorisableAct;
@@ -27,7 +27,7 @@ class LaterLotPlanner {
     private final MovementRules rules;
     private final EventRecorder eventRecorder;
     private final LotRepository lotRepository;
-    private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final UnnamedLotQueries unnamedLotQueries;
     private final ReadModelQueries readModelQueries;
 
@@ -37,7 +37,7 @@ class LaterLotPlanner {
             MovementRules rules,
             EventRecorder eventRecorder,
             LotRepository lotRepository,
-            UnitOfWork unitOfWork,
+            Databases databases,
             UnnamedLotQueries unnamedLotQueries,
             ReadModelQueries readModelQueries) {
         this.readModelQueries = readModelQueries;
@@ -45,7 +45,7 @@ class LaterLotPlanner {
         this.rules = rules;
         this.eventRecorder = eventRecorder;
         this.lotRepository = lotRepository;
-        this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.unnamedLotQueries = unnamedLotQueries;
     }
 
@@ -65,7 +65,7 @@ class LaterLotPlanner {
         } else if (wouldLoseDates(who, goods, products.getFirst(), command.lot())) {
             return MovementPlan.refused(command.lot(), "capture.lot-lost");
         }
-        Optional<MovementRefusal> otherDays = unitOfWork.readDatabaseOf(
+        Optional<MovementRefusal> otherDays = databases.readOnly(
                 who.organisation(),
                 () -> lotRepository
                         .find(products.getFirst(), command.lot())
@@ -92,7 +92,7 @@ class LaterLotPlanner {
 
     /** Items cannot leave a recalled lot, so one person would recall them for good. A recall of the items takes two, and can be lifted. */
     private List<MovementRefusal> intoRecalledLot(SignedInUser who, String product, String label) {
-        return unitOfWork.readDatabaseOf(
+        return databases.readOnly(
                 who.organisation(),
                 () -> lotRepository
                         .find(product, label)
@@ -106,7 +106,7 @@ class LaterLotPlanner {
     /** A restore has lost a lot's dates with its name, and a new lot without dates would turn expired items green. */
     private boolean wouldLoseDates(SignedInUser who, ResolvedSelection goods, String product, String lot) {
         ItemSet items = SelectionBrandShare.looseItemsOf(goods.shares());
-        return unitOfWork.readDatabaseOf(
+        return databases.readOnly(
                 who.organisation(),
                 () -> lotRepository.find(product, lot).isEmpty()
                         && unnamedLotQueries.rangesIn(items.refs()).stream()

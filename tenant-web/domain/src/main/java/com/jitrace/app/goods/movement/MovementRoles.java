@@ -60,7 +60,7 @@ public class MovementRoles {
     }
 
     private boolean isContractManufacturer() {
-        return unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), movementQueries::hasAuthorisationToRelease);
+        return unitOfWork.readOnly(movementQueries::hasAuthorisationToRelease);
     }
 
     public void require(AuthorisableAct act) {

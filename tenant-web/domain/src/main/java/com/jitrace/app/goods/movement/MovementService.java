@@ -10,6 +10,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.idempotency.IdempotentAnswer;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -28,6 +29,7 @@ import java.util.function.Supplier;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class MovementService {
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final MovementPlanner planner;
     private final StepWriter writer;
     private final SaleBatcher saleBatcher;
@@ -37,6 +39,7 @@ public class MovementService {
     @Inject
     MovementService(
             UnitOfWork unitOfWork,
+            Databases databases,
             MovementPlanner planner,
             StepWriter writer,
             SaleBatcher saleBatcher,
@@ -44,6 +47,7 @@ public class MovementService {
             RefusedSaleAndReceiptWatcher refusedSaleAndReceiptWatcher) {
         this.refusedSaleAndReceiptWatcher = refusedSaleAndReceiptWatcher;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.planner = planner;
         this.writer = writer;
         this.saleBatcher = saleBatcher;
@@ -91,7 +95,7 @@ public class MovementService {
     private RecordingResult recordAlone(SignedInUser who, MovementCommand command, Map<String, String> values) {
         MovementPlan plan = planner.plan(who, command, values);
         if (!(plan instanceof MovementPlan.Refused refused)) {
-            return unitOfWork.inDatabaseOf(who.organisation(), plan.writer());
+            return databases.inTransaction(who.organisation(), plan.writer());
         }
         refusedSaleAndReceiptWatcher.noteRefusal(who.organisation(), command, refused.refusals());
         return new RecordingResult.NotRecorded(refused.refusals());
@@ -121,7 +125,7 @@ public class MovementService {
     public <T> T record(ValidatedSteps list, Function<Supplier<RecordingResult>, T> transaction) {
         SignedInUser who = userFor(list.accepted());
         Supplier<RecordingResult> write = writer.of(who, list);
-        return unitOfWork.inDatabaseOf(who.organisation(), () -> transaction.apply(() -> write.get()));
+        return databases.inTransaction(who.organisation(), () -> transaction.apply(() -> write.get()));
     }
 
     /**

@@ -7,6 +7,7 @@ import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -20,11 +21,13 @@ import java.util.function.Supplier;
 @ApplicationScoped
 public class PartnerReportedSaleService {
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final MovementPlanner planner;
 
     @Inject
-    PartnerReportedSaleService(UnitOfWork unitOfWork, MovementPlanner planner) {
+    PartnerReportedSaleService(UnitOfWork unitOfWork, Databases databases, MovementPlanner planner) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.planner = planner;
     }
 
@@ -38,7 +41,7 @@ public class PartnerReportedSaleService {
                 SellGoodsCommand.on(Optional.of(day), GoodsSelection.Found.of(item), where, unitOfWork.now());
         Supplier<RecordingResult> writer = planner.plan(forBrand, new MovementOnBehalfCommand(sale), Map.of())
                 .writer();
-        return unitOfWork.inDatabaseOf(item.brand(), () -> {
+        return databases.inTransaction(item.brand(), () -> {
             RecordingResult recorded = writer.get();
             if (recorded instanceof RecordingResult.Waiting waiting) {
                 alongside.accept(waiting);

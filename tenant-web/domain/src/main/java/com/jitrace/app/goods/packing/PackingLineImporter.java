@@ -20,6 +20,7 @@ import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
 import com.jitrace.app.organisation.importing.Importer;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
@@ -49,6 +50,7 @@ public class PackingLineImporter implements Importer {
     static final int ROWS_MAX = 100_000;
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final PackingRuleChecker packingRuleChecker;
     private final MovementService movementService;
     private final LotRepository lotRepository;
@@ -59,6 +61,7 @@ public class PackingLineImporter implements Importer {
     @Inject
     PackingLineImporter(
             UnitOfWork unitOfWork,
+            Databases databases,
             PackingRuleChecker packingRuleChecker,
             MovementService movementService,
             LotRepository lotRepository,
@@ -67,6 +70,7 @@ public class PackingLineImporter implements Importer {
             LabelLinkService labelLinkService) {
         this.labelLinkService = labelLinkService;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.packingRuleChecker = packingRuleChecker;
         this.movementService = movementService;
         this.lotRepository = lotRepository;
@@ -155,7 +159,7 @@ public class PackingLineImporter implements Importer {
             if (ofBrand.brand().equals(unitOfWork.user().organisation())) {
                 own.add(writer);
             } else {
-                unitOfWork.inDatabaseOf(ofBrand.brand(), () -> {
+                databases.inTransaction(ofBrand.brand(), () -> {
                     writer.run();
                     return true;
                 });

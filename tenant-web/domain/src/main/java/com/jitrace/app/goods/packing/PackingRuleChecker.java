@@ -16,6 +16,7 @@ import com.jitrace.app.goods.selection.AccessCheckedCodeResolver;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.unit.UnitNumber;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ItemQueries;
@@ -41,6 +42,7 @@ class PackingRuleChecker {
     record Plan(ValidatedSteps steps, Map<Integer, MovementRefusal> refusals) {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final AccessCheckedCodeResolver accessCheckedCodeResolver;
     private final SelectionResolver resolver;
     private final MovementService movementService;
@@ -50,6 +52,7 @@ class PackingRuleChecker {
     @Inject
     PackingRuleChecker(
             UnitOfWork unitOfWork,
+            Databases databases,
             AccessCheckedCodeResolver accessCheckedCodeResolver,
             SelectionResolver resolver,
             MovementService movementService,
@@ -57,6 +60,7 @@ class PackingRuleChecker {
             ItemQueries itemQueries) {
         this.lotRepository = lotRepository;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.accessCheckedCodeResolver = accessCheckedCodeResolver;
         this.resolver = resolver;
         this.movementService = movementService;
@@ -170,7 +174,7 @@ class PackingRuleChecker {
 
     /** The items of this one's batch that the record has in the lot. */
     private BitSet inLot(IssuedItem item, String label) {
-        return unitOfWork.inDatabaseOf(item.brand(), () -> {
+        return databases.inTransaction(item.brand(), () -> {
             BitSet items = new BitSet();
             lotRepository
                     .find(item.productId(), label)

@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.partner.PartnershipService;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 class PrintOrderAccess {
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final EventPublisher eventPublisher;
     private final PartnershipService partnershipService;
@@ -35,6 +37,7 @@ class PrintOrderAccess {
     @Inject
     PrintOrderAccess(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             EventPublisher eventPublisher,
             PartnershipService partnershipService,
@@ -42,6 +45,7 @@ class PrintOrderAccess {
             PrintOrderQueries printOrderQueries) {
         this.partnershipService = partnershipService;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.eventPublisher = eventPublisher;
         this.printOrderRepository = printOrderRepository;
@@ -72,10 +76,12 @@ class PrintOrderAccess {
     private Stream<Listed> newestFirst(Filter filter, long rowsPerBrandMax) {
         return partnershipService.lasting(user().organisation()).stream()
                 .filter(this::actsAs)
-                .flatMap(party -> unitOfWork
-                        .readDatabaseOf(
-                                party.tenant(), () -> printOrderQueries.newestOf(party, filter, rowsPerBrandMax))
-                        .stream())
+                .flatMap(
+                        party -> databases
+                                .readOnly(
+                                        party.tenant(),
+                                        () -> printOrderQueries.newestOf(party, filter, rowsPerBrandMax))
+                                .stream())
                 .sorted(Comparator.comparingLong(Listed::orderedAt).reversed().thenComparing(Listed::id));
     }
 
@@ -120,7 +126,7 @@ class PrintOrderAccess {
     }
 
     <T> T at(OrganisationId brand, Supplier<T> work) {
-        return unitOfWork.inDatabaseOf(brand, work);
+        return databases.inTransaction(brand, work);
     }
 
     /** The order with the changes of the caller's transaction. */

@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.event.DomainEvent;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
@@ -36,6 +37,7 @@ class PrintedLotListener implements DomainEventListener {
     static final String MIGRATED = DomainEvent.PRIVATE + "print-order.migrated";
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final Projector projector;
     private final ChainRulesVersion chainRulesVersion;
     private final PrintOrderQueries printOrderQueries;
@@ -48,6 +50,7 @@ class PrintedLotListener implements DomainEventListener {
     @Inject
     PrintedLotListener(
             UnitOfWork unitOfWork,
+            Databases databases,
             Projector projector,
             ChainRulesVersion chainRulesVersion,
             PrintOrderQueries printOrderQueries,
@@ -57,6 +60,7 @@ class PrintedLotListener implements DomainEventListener {
             Outbox outbox,
             EventPublisher eventPublisher) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.projector = projector;
         this.chainRulesVersion = chainRulesVersion;
         this.printOrderQueries = printOrderQueries;
@@ -83,7 +87,7 @@ class PrintedLotListener implements DomainEventListener {
                 ? event.key()
                 : event.as(PrintOrderChangedEvent.class).order();
         Optional<PrintOrder> found =
-                unitOfWork.readDatabaseOf(brand, () -> printOrderQueries.findAll(brand, List.of(id))).stream()
+                databases.readOnly(brand, () -> printOrderQueries.findAll(brand, List.of(id))).stream()
                         .filter(order -> !order.lot().isEmpty())
                         .findFirst();
         if (found.isEmpty()) {
@@ -91,7 +95,7 @@ class PrintedLotListener implements DomainEventListener {
         }
         // a read model that is being rebuilt may lack a lot that was named later
         projector.follow(brand);
-        return unitOfWork.inDatabaseOf(brand, () -> assignLots(found.get()));
+        return databases.inTransaction(brand, () -> assignLots(found.get()));
     }
 
     private Result assignLots(PrintOrder order) {

@@ -11,6 +11,7 @@ import com.jitrace.app.organisation.link.SecretLink;
 import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.organisation.link.SecretLinkService;
 import com.jitrace.app.organisation.site.SiteFinder;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -35,6 +36,7 @@ public class DriverLinkService {
     public record DriverLink(SecretText url, long expires) {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final VisibleTransportQueries visibleTransportQueries;
 
     private final WaypointWriter writer;
@@ -50,6 +52,7 @@ public class DriverLinkService {
     @Inject
     DriverLinkService(
             UnitOfWork unitOfWork,
+            Databases databases,
             VisibleTransportQueries visibleTransportQueries,
             WaypointWriter writer,
             BaseUrl base,
@@ -60,6 +63,7 @@ public class DriverLinkService {
             OrganisationDirectory organisationDirectory,
             SiteFinder siteFinder) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.visibleTransportQueries = visibleTransportQueries;
 
         this.writer = writer;
@@ -90,7 +94,7 @@ public class DriverLinkService {
                             .newLink(SecretLinkPurpose.DRIVER, transport)
                             .withDetail(found.party())
                             .withSecretPrefix(transport);
-                    SecretLinkService.IssuedLink link = unitOfWork.inDatabaseOf(
+                    SecretLinkService.IssuedLink link = databases.inTransaction(
                             found.brand(),
                             () -> transportRepository
                                     .lock(transport)
@@ -104,8 +108,8 @@ public class DriverLinkService {
     public boolean wouldSilenceAnother(VisibleTransport found) {
         return !found.ownsWatch()
                 && !found.asForwarder()
-                && unitOfWork
-                        .readDatabaseOf(
+                && databases
+                        .readOnly(
                                 found.brand(), () -> openLinks(found.transport().id()))
                         .stream()
                         .flatMap(link -> driverLinkHandler.open(link).stream())
@@ -144,13 +148,13 @@ public class DriverLinkService {
     private Optional<ZoneId> zoneOf(String party) {
         return organisationDirectory
                 .partyById(party)
-                .flatMap(grantor -> unitOfWork.readDatabaseOf(grantor.organisation(), siteFinder::chosenZone));
+                .flatMap(grantor -> databases.readOnly(grantor.organisation(), siteFinder::chosenZone));
     }
 
     private Optional<AddedWaypoints> write(
             OrganisationId brand, String id, String party, List<ReportedPosition> positions) {
         Instant now = Instant.ofEpochMilli(unitOfWork.now());
-        return unitOfWork.inDatabaseOf(
+        return databases.inTransaction(
                 brand,
                 () -> transportRepository
                         .lock(id)

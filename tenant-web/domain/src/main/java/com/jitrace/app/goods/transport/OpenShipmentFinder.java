@@ -3,6 +3,7 @@ package com.jitrace.app.goods.transport;
 import com.jitrace.app.goods.despatch.DespatchRepository;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -31,6 +32,7 @@ class OpenShipmentFinder {
     private record Left(TransportedGoodsRepository.Shipped shipped, int first, int last) {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final Projector projector;
     private final UnitLabelRepository unitLabelRepository;
@@ -42,6 +44,7 @@ class OpenShipmentFinder {
     @Inject
     OpenShipmentFinder(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             Projector projector,
             UnitLabelRepository unitLabelRepository,
@@ -50,6 +53,7 @@ class OpenShipmentFinder {
             PartnershipRepository partnershipRepository,
             ItemEventRepository itemEventRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.projector = projector;
         this.unitLabelRepository = unitLabelRepository;
@@ -63,11 +67,10 @@ class OpenShipmentFinder {
         OrganisationId brand = party.tenant();
         // the shipment can be final for its sender before the brand's read model has it
         projector.follow(brand);
-        long lastLeaf = unitOfWork.readDatabaseOf(brand, itemEventRepository::lastLeaf);
-        Map<List<String>, List<Left>> byRoute =
-                unitOfWork.readDatabaseOf(brand, () -> onTheWay(party, lastLeaf)).stream()
-                        .collect(Collectors.groupingBy(left ->
-                                List.of(left.shipped().author(), left.shipped().toParty())));
+        long lastLeaf = databases.readOnly(brand, itemEventRepository::lastLeaf);
+        Map<List<String>, List<Left>> byRoute = databases.readOnly(brand, () -> onTheWay(party, lastLeaf)).stream()
+                .collect(Collectors.groupingBy(
+                        left -> List.of(left.shipped().author(), left.shipped().toParty())));
         return new Found(
                 byRoute.values().stream()
                         .flatMap(route -> grouped(party, route).stream())
@@ -105,7 +108,7 @@ class OpenShipmentFinder {
         TransportedGoodsRepository.Shipped any = route.getFirst().shipped();
         String sender = name(party.tenant(), any.author());
         String receiver = name(party.tenant(), any.toParty());
-        return unitOfWork.readDatabaseOf(party.organisation(), () -> {
+        return databases.readOnly(party.organisation(), () -> {
             Map<String, String> numbers = despatchRepository.numbersOf(route.stream()
                     .map(left -> left.shipped().entry())
                     .distinct()
@@ -139,8 +142,8 @@ class OpenShipmentFinder {
     }
 
     private String name(OrganisationId brand, String party) {
-        return unitOfWork
-                .readDatabaseOf(brand, () -> partnershipRepository.name(party))
+        return databases
+                .readOnly(brand, () -> partnershipRepository.name(party))
                 .orElseGet(() -> organisationDirectory.find(brand).orElseThrow().name());
     }
 }

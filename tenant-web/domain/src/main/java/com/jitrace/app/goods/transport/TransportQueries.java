@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -36,6 +37,7 @@ public class TransportQueries {
     public record ImplausibleDelivery(Transport transport, ItemSet goods) {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final VisibleTransportQueries visibleTransportQueries;
     private final WaypointAnchorRepository waypointAnchorRepository;
     private final TransportedGoodsRepository transportedGoodsRepository;
@@ -44,11 +46,13 @@ public class TransportQueries {
     @Inject
     TransportQueries(
             UnitOfWork unitOfWork,
+            Databases databases,
             VisibleTransportQueries visibleTransportQueries,
             WaypointAnchorRepository waypointAnchorRepository,
             TransportedGoodsRepository transportedGoodsRepository,
             WaypointRepository waypointRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.visibleTransportQueries = visibleTransportQueries;
         this.waypointAnchorRepository = waypointAnchorRepository;
         this.transportedGoodsRepository = transportedGoodsRepository;
@@ -81,7 +85,7 @@ public class TransportQueries {
     public Optional<TransportWay> readWay(String id) {
         return visibleTransportQueries
                 .find(id)
-                .map(found -> unitOfWork.readDatabaseOf(
+                .map(found -> databases.readOnly(
                         found.brand(),
                         () -> new TransportWay(
                                 found,
@@ -96,7 +100,7 @@ public class TransportQueries {
     public Optional<List<Map.Entry<Waypoint, Boolean>>> places(String id, int offset) {
         return visibleTransportQueries
                 .find(id)
-                .map(found -> unitOfWork.readDatabaseOf(found.brand(), () -> {
+                .map(found -> databases.readOnly(found.brand(), () -> {
                     int certified = waypointAnchorRepository.certifiedPoints(id);
                     return waypointRepository.inOrderOfArrival(id, offset, WAYPOINT_ROWS_MAX).stream()
                             .map(point -> Map.entry(point, point.number() <= certified))
@@ -113,7 +117,7 @@ public class TransportQueries {
         return visibleTransportQueries.where(wanted, ROWS_MAX).stream()
                 .map(one -> new ImplausibleDelivery(
                         one.transport(),
-                        TransportItems.pieces(unitOfWork.readDatabaseOf(
+                        TransportItems.pieces(databases.readOnly(
                                 one.brand(),
                                 () -> transportedGoodsRepository.items(
                                         one.transport().id())))))

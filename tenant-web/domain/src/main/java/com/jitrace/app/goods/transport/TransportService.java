@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.partner.PartnerLookup;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class TransportService {
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final VisibleTransportQueries visibleTransportQueries;
     private final OpenShipmentFinder openShipmentFinder;
     private final PartnerLookup partnerLookup;
@@ -41,6 +43,7 @@ public class TransportService {
     @Inject
     TransportService(
             UnitOfWork unitOfWork,
+            Databases databases,
             VisibleTransportQueries visibleTransportQueries,
             OpenShipmentFinder openShipmentFinder,
             PartnerLookup partnerLookup,
@@ -52,6 +55,7 @@ public class TransportService {
         this.transportedGoodsRepository = transportedGoodsRepository;
         this.log = log;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.visibleTransportQueries = visibleTransportQueries;
         this.openShipmentFinder = openShipmentFinder;
         this.partnerLookup = partnerLookup;
@@ -97,7 +101,7 @@ public class TransportService {
         String id = unitOfWork.newId();
         OrganisationId brand = together.getFirst().brand();
         announce(id, brand, forwarding.partner());
-        return unitOfWork.inDatabaseOf(brand, () -> {
+        return databases.inTransaction(brand, () -> {
             if (!transportedGoodsRepository.lockUntaken(together)) {
                 return Optional.empty();
             }
@@ -125,7 +129,7 @@ public class TransportService {
     }
 
     private void announce(String id, OrganisationId brand, String forwarder) {
-        unitOfWork.inControlDatabase(() -> {
+        databases.inControlTransaction(() -> {
             transportRepository.announce(id, brand, forwarder, unitOfWork.now());
             return true;
         });
@@ -135,7 +139,7 @@ public class TransportService {
         String id = found.transport().id();
         requireRight(found, found.transport(), wanted);
         announce(id, found.brand(), wanted.partner());
-        return unitOfWork.inDatabaseOf(found.brand(), () -> {
+        return databases.inTransaction(found.brand(), () -> {
             TransportEntity locked = transportRepository.lock(id).orElseThrow();
             Transport before = locked.snapshot();
             // the opener may have changed it meanwhile
@@ -184,7 +188,7 @@ public class TransportService {
         if (visible.filter(found -> !found.ownsWatch()).isPresent()) {
             throw new AccessDeniedException("only its opener or brand ends a transport");
         }
-        return visible.map(found -> unitOfWork.inDatabaseOf(found.brand(), () -> {
+        return visible.map(found -> databases.inTransaction(found.brand(), () -> {
                     TransportEntity locked =
                             transportRepository.lock(found.transport().id()).orElseThrow();
                     if (locked.isOnTheWay(now())) {

@@ -6,6 +6,7 @@ import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.partner.PartnershipService;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -26,6 +27,7 @@ public class VisibleTransportQueries {
     private final Cache<String, OrganisationId> brands =
             Caffeine.newBuilder().maximumSize(BRANDS_CACHED_MAX).build();
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final PartnershipService partnershipService;
 
     private final Session session;
@@ -34,11 +36,13 @@ public class VisibleTransportQueries {
     @Inject
     VisibleTransportQueries(
             UnitOfWork unitOfWork,
+            Databases databases,
             PartnershipService partnershipService,
             Session session,
             TransportRepository transportRepository) {
 
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.partnershipService = partnershipService;
         this.session = session;
         this.transportRepository = transportRepository;
@@ -86,8 +90,8 @@ public class VisibleTransportQueries {
     ListRows<VisibleTransport> page(Sql condition, ListQuery query) {
         List<Party> own = ownParties();
         List<String> newestFirst = brands(own)
-                .flatMap(brand -> unitOfWork
-                        .readDatabaseOf(
+                .flatMap(brand -> databases
+                        .readOnly(
                                 brand,
                                 () -> Sql.of(
                                                 "SELECT id, created_at FROM transport WHERE ?",
@@ -107,7 +111,7 @@ public class VisibleTransportQueries {
     }
 
     private Stream<OrganisationId> brands(List<Party> own) {
-        List<String> carriedFor = unitOfWork.inControlDatabase(() -> Sql.of(
+        List<String> carriedFor = databases.inControlTransaction(() -> Sql.of(
                         "SELECT DISTINCT brand_id FROM transport_brand WHERE forwarder IN (?)",
                         own.stream().map(Party::id).toList())
                 .texts(session));
@@ -140,8 +144,8 @@ public class VisibleTransportQueries {
         boolean isBrand = brand.equals(unitOfWork.user().organisation());
         String party = partyAt(brand, own);
         Sql visible = visible(brand, own, condition);
-        return unitOfWork
-                .readDatabaseOf(
+        return databases
+                .readOnly(
                         brand,
                         () -> transportRepository.where(
                                 Sql.of("? ORDER BY created_at DESC, id DESC LIMIT ?", visible, rowsMax)))
@@ -157,7 +161,7 @@ public class VisibleTransportQueries {
             return Optional.empty();
         }
         Optional<OrganisationId> found = Optional.ofNullable(brands.getIfPresent(id))
-                .or(() -> unitOfWork.inControlDatabase(
+                .or(() -> databases.inControlTransaction(
                         () -> Sql.of("SELECT brand_id FROM transport_brand WHERE id = ?", Sql.ascii(id))
                                 .first(session, row -> new OrganisationId(row.getString("brand_id")))));
         found.ifPresent(brand -> brands.put(id, brand));

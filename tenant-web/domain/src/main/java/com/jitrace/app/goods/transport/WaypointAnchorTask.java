@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.transport;
 
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -25,6 +26,7 @@ class WaypointAnchorTask implements ScheduledTask {
     private static final int NOTES_PER_RUN_MAX = 100;
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final ChainRulesVersion rules;
     private final Outbox outbox;
@@ -36,6 +38,7 @@ class WaypointAnchorTask implements ScheduledTask {
     @Inject
     WaypointAnchorTask(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             ChainRulesVersion rules,
             Outbox outbox,
@@ -44,6 +47,7 @@ class WaypointAnchorTask implements ScheduledTask {
             TransportRepository transportRepository,
             OutboxRepository outboxRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.rules = rules;
         this.outbox = outbox;
@@ -66,17 +70,16 @@ class WaypointAnchorTask implements ScheduledTask {
     @Override
     public void run(OrganisationId brand) {
         long now = unitOfWork.now();
-        List<String> due =
-                unitOfWork.readDatabaseOf(brand, () -> transportRepository.dueForSealing(now, LEGS_PER_RUN_MAX));
+        List<String> due = databases.readOnly(brand, () -> transportRepository.dueForSealing(now, LEGS_PER_RUN_MAX));
         for (int from = 0; from < due.size(); from += LEGS_PER_NOTE_MAX) {
             List<String> some = due.subList(from, Math.min(due.size(), from + LEGS_PER_NOTE_MAX));
-            unitOfWork.inDatabaseOf(brand, () -> {
+            databases.inTransaction(brand, () -> {
                 waypointAnchorRepository.seal(transportRepository.lockUnsealed(some), unitOfWork::newId, now);
                 return true;
             });
         }
         String party = organisationDirectory.brandParty(brand);
-        unitOfWork.inDatabaseOf(brand, () -> {
+        databases.inTransaction(brand, () -> {
             for (WaypointAnchorRepository.OpenNote note :
                     waypointAnchorRepository.lockDueNotes(now, NOTES_PER_RUN_MAX)) {
                 advance(brand, party, note);

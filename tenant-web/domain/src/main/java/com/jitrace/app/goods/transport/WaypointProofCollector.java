@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.transport;
 
 import com.jitrace.app.goods.selection.ItemSet;
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -23,16 +23,16 @@ public class WaypointProofCollector {
      */
     public record WayProof(Set<Long> leaves, Map<String, byte[]> documents) {}
 
-    private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final VisibleTransportQueries visibleTransportQueries;
     private final WaypointAnchorRepository waypointAnchorRepository;
 
     @Inject
     WaypointProofCollector(
-            UnitOfWork unitOfWork,
+            Databases databases,
             VisibleTransportQueries visibleTransportQueries,
             WaypointAnchorRepository waypointAnchorRepository) {
-        this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.visibleTransportQueries = visibleTransportQueries;
         this.waypointAnchorRepository = waypointAnchorRepository;
     }
@@ -47,7 +47,7 @@ public class WaypointProofCollector {
         }
         WayProof all = new WayProof(new HashSet<>(), new HashMap<>());
         for (VisibleTransport one : found) {
-            WayProof proof = unitOfWork.readDatabaseOf(
+            WayProof proof = databases.readOnly(
                     one.brand(),
                     () -> waypointAnchorRepository.proof(one.transport().id()));
             all.leaves().addAll(proof.leaves());

@@ -3,6 +3,7 @@ package com.jitrace.app.goods.transport;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.SaveResult;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -26,6 +27,7 @@ public class WaypointService {
     }
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final VisibleTransportQueries visibleTransportQueries;
     private final TransportService transportService;
     private final WaypointWriter writer;
@@ -34,11 +36,13 @@ public class WaypointService {
     @Inject
     WaypointService(
             UnitOfWork unitOfWork,
+            Databases databases,
             VisibleTransportQueries visibleTransportQueries,
             TransportService transportService,
             WaypointWriter writer,
             TransportRepository transportRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.visibleTransportQueries = visibleTransportQueries;
         this.transportService = transportService;
         this.writer = writer;
@@ -67,7 +71,7 @@ public class WaypointService {
 
     private Optional<AddedWaypoints> write(
             VisibleTransport found, List<ReportedPosition> positions, Waypoint.WaypointSource source) {
-        return unitOfWork.inDatabaseOf(
+        return databases.inTransaction(
                 found.brand(),
                 () -> transportRepository
                         .lock(found.transport().id())

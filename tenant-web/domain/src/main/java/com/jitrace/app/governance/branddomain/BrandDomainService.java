@@ -13,6 +13,7 @@ import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.suspension.BrandSuspension;
 import com.jitrace.app.organisation.suspension.SuspensionQueries;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -36,6 +37,7 @@ public class BrandDomainService {
     private static final List<FieldFault> UNKNOWN = List.of(FieldFault.of("", "domain.unknown"));
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final DomainTokenLookup tokens;
     private final ServedDomainCache servedDomainCache;
     private final SecurityLog log;
@@ -46,6 +48,7 @@ public class BrandDomainService {
     @Inject
     BrandDomainService(
             UnitOfWork unitOfWork,
+            Databases databases,
             DomainTokenLookup tokens,
             ServedDomainCache servedDomainCache,
             SecurityLog log,
@@ -53,6 +56,7 @@ public class BrandDomainService {
             BrandDomainRepository brandDomainRepository,
             SuspensionQueries suspensionQueries) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.tokens = tokens;
         this.servedDomainCache = servedDomainCache;
         this.log = log;
@@ -62,7 +66,7 @@ public class BrandDomainService {
     }
 
     public List<BrandDomain> all() {
-        return unitOfWork.inControlDatabase(() -> brandDomainRepository.ofBrand(brand()));
+        return databases.inControlTransaction(() -> brandDomainRepository.ofBrand(brand()));
     }
 
     /** A name that the brand has keeps its token. */
@@ -74,7 +78,7 @@ public class BrandDomainService {
         if (unitOfWork.inTransaction(suspensionQueries::isInForce)) {
             return List.of(FieldFault.of("", BrandSuspension.REFUSAL));
         }
-        return unitOfWork.inControlDatabase(() -> {
+        return databases.inControlTransaction(() -> {
             List<BrandDomain> all = brandDomainRepository.lockOfBrand(brand());
             if (BrandDomain.named(all, name).isEmpty()) {
                 if (all.size() >= DOMAINS_MAX) {
@@ -148,7 +152,7 @@ public class BrandDomainService {
     private List<FieldFault> change(
             SecurityEvent.Kind kind, String name, Function<List<BrandDomain>, List<FieldFault>> work) {
         List<FieldFault> faults =
-                unitOfWork.inControlDatabase(() -> work.apply(brandDomainRepository.lockOfBrand(brand())));
+                databases.inControlTransaction(() -> work.apply(brandDomainRepository.lockOfBrand(brand())));
         if (faults.isEmpty()) {
             servedDomainCache.refresh();
             log.record(unitOfWork.user(), kind, name);

@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.session.RequestOrigin;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,6 +21,7 @@ import java.util.Optional;
 @Allowed(Role.OPERATOR)
 public class OperatorDomainRemovalService {
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final ServedDomainCache servedDomainCache;
     private final SecurityLog log;
     private final EventPublisher eventPublisher;
@@ -28,11 +30,13 @@ public class OperatorDomainRemovalService {
     @Inject
     OperatorDomainRemovalService(
             UnitOfWork unitOfWork,
+            Databases databases,
             ServedDomainCache servedDomainCache,
             SecurityLog log,
             EventPublisher eventPublisher,
             BrandDomainRepository brandDomainRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.servedDomainCache = servedDomainCache;
         this.log = log;
         this.eventPublisher = eventPublisher;
@@ -40,20 +44,20 @@ public class OperatorDomainRemovalService {
     }
 
     public List<BrandDomain> of(CustomerAccount customer) {
-        return unitOfWork.inControlDatabase(() -> brandDomainRepository.ofBrand(customer.id()));
+        return databases.inControlTransaction(() -> brandDomainRepository.ofBrand(customer.id()));
     }
 
     /** False if the brand has no such name. */
     public boolean remove(CustomerAccount customer, String name) {
         RequestOrigin.requireRecentFactor();
-        boolean removed = unitOfWork.inControlDatabase(() -> {
+        boolean removed = databases.inControlTransaction(() -> {
             Optional<BrandDomain> domain = BrandDomain.named(brandDomainRepository.lockOfBrand(customer.id()), name);
             domain.ifPresent(brandDomainRepository::delete);
             return domain.isPresent();
         });
         if (removed) {
             servedDomainCache.refresh();
-            unitOfWork.inDatabaseOf(new OrganisationId(customer.id()), () -> {
+            databases.inTransaction(new OrganisationId(customer.id()), () -> {
                 log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.DOMAIN_REMOVED, name);
                 eventPublisher.publish(
                         new BrandContractNewsEvent(unitOfWork.newId(), "domain.removed", name, "domain", false));

@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.suspension.BrandSuspension;
 import com.jitrace.app.organisation.suspension.SuspensionQueries;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
@@ -22,6 +23,7 @@ public class CustomerSuspensionService {
     static final int REASON_CHARACTERS_MAX = 200;
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final SecurityLog log;
     private final EventPublisher eventPublisher;
     private final SuspensionQueries suspensionQueries;
@@ -30,12 +32,14 @@ public class CustomerSuspensionService {
     @Inject
     CustomerSuspensionService(
             UnitOfWork unitOfWork,
+            Databases databases,
             SecurityLog log,
             EventPublisher eventPublisher,
             SuspensionQueries suspensionQueries,
             LicenceWarningRepository licenceWarningRepository) {
         this.licenceWarningRepository = licenceWarningRepository;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.log = log;
         this.eventPublisher = eventPublisher;
         this.suspensionQueries = suspensionQueries;
@@ -46,7 +50,7 @@ public class CustomerSuspensionService {
         RequestOrigin.requireRecentFactor();
         List<FieldFault> faults = faultsOfReason(reason);
         if (faults.isEmpty()) {
-            unitOfWork.inDatabaseOf(new OrganisationId(customer.id()), () -> {
+            databases.inTransaction(new OrganisationId(customer.id()), () -> {
                 licenceWarningRepository.suspend(new BrandSuspension(
                         suspensionQueries.find().map(BrandSuspension::since).orElseGet(unitOfWork::now),
                         reason.strip()));
@@ -66,7 +70,7 @@ public class CustomerSuspensionService {
     public void resume(CustomerAccount customer) {
         RequestOrigin.requireRecentFactor();
         if (customer.suspension().isPresent()) {
-            unitOfWork.inDatabaseOf(new OrganisationId(customer.id()), () -> {
+            databases.inTransaction(new OrganisationId(customer.id()), () -> {
                 licenceWarningRepository.resume();
                 log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.RESUMED, "");
                 eventPublisher.publish(BrandContractNewsEvent.toBrand(unitOfWork.newId(), "customer.resumed", ""));

@@ -2,6 +2,7 @@ package com.jitrace.app.governance.customer;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
@@ -22,18 +23,20 @@ public class LicencePlanService {
     static final int DAYS_MAX = 3_650;
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final LicencePlanRepository licencePlanRepository;
 
     @Inject
-    LicencePlanService(UnitOfWork unitOfWork, LicencePlanRepository licencePlanRepository) {
+    LicencePlanService(UnitOfWork unitOfWork, Databases databases, LicencePlanRepository licencePlanRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.licencePlanRepository = licencePlanRepository;
     }
 
     /** The smallest first. */
     @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.BRAND_USER})
     public List<LicencePlan> all() {
-        return unitOfWork.inControlDatabase(licencePlanRepository::all);
+        return databases.inControlTransaction(licencePlanRepository::all);
     }
 
     /** Adds a plan, or changes the one with this name. Returns the faults. */
@@ -54,7 +57,7 @@ public class LicencePlanService {
         if (!faults.isEmpty()) {
             return faults;
         }
-        return unitOfWork.inControlDatabase(() -> {
+        return databases.inControlTransaction(() -> {
             if (licencePlanRepository.countOthers(name.strip()) >= PLANS_MAX) {
                 return List.of(FieldFault.of("", "plans.too-many", PLANS_MAX));
             }
@@ -65,7 +68,7 @@ public class LicencePlanService {
 
     /** Deletes a plan that no brand has. Returns the faults. */
     public List<FieldFault> delete(String id) {
-        return unitOfWork.inControlDatabase(() -> {
+        return databases.inControlTransaction(() -> {
             if (licencePlanRepository.find(id).isEmpty()) {
                 return List.of(FieldFault.of("", "plans.unknown"));
             }
@@ -79,7 +82,7 @@ public class LicencePlanService {
 
     /** Gives a brand the plan with this id, or none for "". Returns the faults. */
     public List<FieldFault> assign(CustomerAccount customer, String planId) {
-        return unitOfWork.inControlDatabase(() -> {
+        return databases.inControlTransaction(() -> {
             Optional<LicencePlan> plan = licencePlanRepository.find(planId);
             if (plan.isPresent()) {
                 licencePlanRepository.assignTo(plan.get(), new OrganisationId(customer.id()));

@@ -5,6 +5,7 @@ import com.jitrace.app.governance.ProposalService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.EventPublisher;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
@@ -17,6 +18,7 @@ import java.util.List;
 @Allowed(Role.OPERATOR)
 public class LicenceRequestDecisionService {
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final AdmissionService admissionService;
     private final EventPublisher eventPublisher;
     private final LicenceRequestRepository licenceRequestRepository;
@@ -24,10 +26,12 @@ public class LicenceRequestDecisionService {
     @Inject
     LicenceRequestDecisionService(
             UnitOfWork unitOfWork,
+            Databases databases,
             AdmissionService admissionService,
             EventPublisher eventPublisher,
             LicenceRequestRepository licenceRequestRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.admissionService = admissionService;
         this.eventPublisher = eventPublisher;
         this.licenceRequestRepository = licenceRequestRepository;
@@ -36,7 +40,7 @@ public class LicenceRequestDecisionService {
     /** Proposes what the brand asked for, or else its usual licence. */
     public ProposalService.Outcome propose(CustomerAccount customer) {
         OrganisationId brand = new OrganisationId(customer.id());
-        PendingLicenceRequest request = unitOfWork.inControlDatabase(() -> {
+        PendingLicenceRequest request = databases.inControlTransaction(() -> {
             licenceRequestRepository.open(brand, customer.usualLicence(), unitOfWork.user(), unitOfWork.now());
             return licenceRequestRepository.ofBrand(brand, unitOfWork.now()).orElseThrow();
         });
@@ -59,12 +63,12 @@ public class LicenceRequestDecisionService {
         }
         PendingLicenceRequest request = customer.request().get();
         // first, so that no request vanishes without an answer; a repetition has the same key
-        unitOfWork.inDatabaseOf(new OrganisationId(customer.id()), () -> {
+        databases.inTransaction(new OrganisationId(customer.id()), () -> {
             eventPublisher.publish(BrandContractNewsEvent.toBrand(
                     "declined " + request.askedAt(), "licence.declined", reason.strip()));
             return true;
         });
-        return unitOfWork.inControlDatabase(() -> {
+        return databases.inControlTransaction(() -> {
             licenceRequestRepository.close(request);
             return List.of();
         });

@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -16,6 +17,7 @@ import java.util.Optional;
 @Allowed(Role.BRAND_ADMIN)
 public class LicenceRequestService {
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final CustomerAccountService customerAccountService;
     private final EventPublisher eventPublisher;
     private final LicencePlanRepository licencePlanRepository;
@@ -24,11 +26,13 @@ public class LicenceRequestService {
     @Inject
     LicenceRequestService(
             UnitOfWork unitOfWork,
+            Databases databases,
             CustomerAccountService customerAccountService,
             EventPublisher eventPublisher,
             LicencePlanRepository licencePlanRepository,
             LicenceRequestRepository licenceRequestRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.customerAccountService = customerAccountService;
         this.eventPublisher = eventPublisher;
         this.licencePlanRepository = licencePlanRepository;
@@ -40,11 +44,11 @@ public class LicenceRequestService {
         SignedInUser admin = unitOfWork.user();
         Optional<LicencePlan> plan = planId.isEmpty()
                 ? Optional.of(customerAccountService.own().usualLicence())
-                : unitOfWork.inControlDatabase(() -> licencePlanRepository.find(planId));
+                : databases.inControlTransaction(() -> licencePlanRepository.find(planId));
         if (plan.isEmpty()) {
             return List.of(FieldFault.of("plan", "plans.unknown"));
         }
-        if (!unitOfWork.inControlDatabase(
+        if (!databases.inControlTransaction(
                 () -> licenceRequestRepository.open(admin.organisation(), plan.get(), admin, unitOfWork.now()))) {
             return List.of(FieldFault.of("", "licence.asked-already"));
         }

@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.session.RequestOrigin;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -30,6 +31,7 @@ public class IcpFilingService {
     private final IcpFilingCache icpFilingCache;
     private final ServedDomainCache servedDomainCache;
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final SecurityLog log;
     private final IcpFilingRepository icpFilingRepository;
 
@@ -38,11 +40,13 @@ public class IcpFilingService {
             IcpFilingCache icpFilingCache,
             ServedDomainCache servedDomainCache,
             UnitOfWork unitOfWork,
+            Databases databases,
             SecurityLog log,
             IcpFilingRepository icpFilingRepository) {
         this.icpFilingCache = icpFilingCache;
         this.servedDomainCache = servedDomainCache;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.log = log;
         this.icpFilingRepository = icpFilingRepository;
     }
@@ -107,7 +111,7 @@ public class IcpFilingService {
         }
         if (faults.isEmpty()) {
             RequestOrigin.requireRecentFactor();
-            unitOfWork.inControlDatabase(() -> {
+            databases.inControlTransaction(() -> {
                 store.run();
                 return true;
             });

@@ -17,6 +17,7 @@ import java.time.Clock;
 public class MapSettingService {
     private final MapSettingRepository setting;
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final SecurityLog log;
 
     /** Held in memory, so that a page costs no query. */
@@ -27,6 +28,7 @@ public class MapSettingService {
             MapSettingRepository setting, UnitOfWork unitOfWork, SecurityLog log, Databases databases, Clock clock) {
         this.setting = setting;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.log = log;
         // until the setting could be read, no map is shown that may be forbidden
         this.snapshot = new CachedControlDatabaseValue<>(databases, clock, false, setting::areShown);
@@ -39,7 +41,7 @@ public class MapSettingService {
     @Allowed(Role.OPERATOR)
     public void show(boolean shown) {
         RequestOrigin.requireRecentFactor();
-        unitOfWork.inControlDatabase(() -> {
+        databases.inControlTransaction(() -> {
             setting.save(shown);
             return true;
         });

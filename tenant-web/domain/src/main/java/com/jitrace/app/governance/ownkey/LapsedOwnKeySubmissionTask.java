@@ -2,6 +2,7 @@ package com.jitrace.app.governance.ownkey;
 
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
@@ -17,6 +18,7 @@ import java.util.Set;
 @ApplicationScoped
 class LapsedOwnKeySubmissionTask implements ScheduledTask, DomainEventListener {
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final PendingCountersignatureService pendingCountersignatureService;
     private final OutboxRepository outboxRepository;
     private final OwnKeyChainStateRepository ownKeyChainStateRepository;
@@ -24,10 +26,12 @@ class LapsedOwnKeySubmissionTask implements ScheduledTask, DomainEventListener {
     @Inject
     LapsedOwnKeySubmissionTask(
             UnitOfWork unitOfWork,
+            Databases databases,
             PendingCountersignatureService pendingCountersignatureService,
             OutboxRepository outboxRepository,
             OwnKeyChainStateRepository ownKeyChainStateRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.pendingCountersignatureService = pendingCountersignatureService;
         this.outboxRepository = outboxRepository;
         this.ownKeyChainStateRepository = ownKeyChainStateRepository;
@@ -49,7 +53,7 @@ class LapsedOwnKeySubmissionTask implements ScheduledTask, DomainEventListener {
 
     @Override
     public void run(OrganisationId organisation) {
-        unitOfWork.inDatabaseOf(organisation, () -> {
+        databases.inTransaction(organisation, () -> {
             long now = unitOfWork.now();
             if (dueAt(now) <= now) {
                 pendingCountersignatureService.declineAll();

@@ -11,6 +11,7 @@ import com.jitrace.app.organisation.account.SupportGrantRepository;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.session.RequestOrigin;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.MinuteFormat;
@@ -27,6 +28,7 @@ public class SupportGrantService {
     static final int HOURS_MAX = 168;
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final TeamService teamService;
     private final SecurityLog log;
     private final EventPublisher eventPublisher;
@@ -35,11 +37,13 @@ public class SupportGrantService {
     @Inject
     SupportGrantService(
             UnitOfWork unitOfWork,
+            Databases databases,
             TeamService teamService,
             SecurityLog log,
             EventPublisher eventPublisher,
             SupportGrantRepository supportGrantRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.teamService = teamService;
         this.log = log;
         this.eventPublisher = eventPublisher;
@@ -47,7 +51,7 @@ public class SupportGrantService {
     }
 
     public Optional<SupportGrant> inForce() {
-        return unitOfWork.inControlDatabase(
+        return databases.inControlTransaction(
                 () -> supportGrantRepository.inForce(unitOfWork.user().organisationId(), unitOfWork.now()));
     }
 
@@ -81,7 +85,7 @@ public class SupportGrantService {
     }
 
     private void change(Runnable change) {
-        unitOfWork.inControlDatabase(() -> {
+        databases.inControlTransaction(() -> {
             change.run();
             return true;
         });

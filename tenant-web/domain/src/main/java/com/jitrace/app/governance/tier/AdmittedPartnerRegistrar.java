@@ -4,6 +4,7 @@ import com.jitrace.app.governance.PartnerAdmissionRequestCreator;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import com.jitrace.app.organisation.partner.PartnerLookup;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -26,6 +27,7 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 class AdmittedPartnerRegistrar implements PreSubmitDataTransfer {
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final PartnerLookup partnerLookup;
     private final PartnerAdmissionRequestCreator partnerAdmissionRequestCreator;
@@ -34,11 +36,13 @@ class AdmittedPartnerRegistrar implements PreSubmitDataTransfer {
     @Inject
     AdmittedPartnerRegistrar(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             PartnerLookup partnerLookup,
             PartnerAdmissionRequestCreator partnerAdmissionRequestCreator,
             CommitmentOpeningRepository commitmentOpeningRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.partnerLookup = partnerLookup;
         this.partnerAdmissionRequestCreator = partnerAdmissionRequestCreator;
@@ -59,8 +63,8 @@ class AdmittedPartnerRegistrar implements PreSubmitDataTransfer {
         if (admissions.isEmpty()) {
             return;
         }
-        Map<String, CommitmentOpening> names = unitOfWork
-                .readDatabaseOf(
+        Map<String, CommitmentOpening> names = databases
+                .readOnly(
                         from,
                         () -> commitmentOpeningRepository.findAll(admissions.stream()
                                 .map(AdmitStatement::nameCommit)

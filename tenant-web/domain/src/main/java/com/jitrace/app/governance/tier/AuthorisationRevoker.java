@@ -3,6 +3,7 @@ package com.jitrace.app.governance.tier;
 import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.partner.PartnershipService;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
@@ -25,6 +26,7 @@ class AuthorisationRevoker {
     private record Revoked(Set<String> authorisations, List<Long> submissions) {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final ReadModelQueries readModelQueries;
     private final Outbox outbox;
@@ -35,6 +37,7 @@ class AuthorisationRevoker {
     @Inject
     AuthorisationRevoker(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             ReadModelQueries readModelQueries,
             Outbox outbox,
@@ -42,6 +45,7 @@ class AuthorisationRevoker {
             PartnershipService partnershipService,
             PartnershipRepository partnershipRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.readModelQueries = readModelQueries;
         this.outbox = outbox;
@@ -53,8 +57,8 @@ class AuthorisationRevoker {
     /** The signed-in organisation's party for the brand of this partner. */
     Party ownParty(String partner) {
         return organisationDirectory.parties(unitOfWork.user().organisation(), PartyScope.NOT_DECLINED).stream()
-                .filter(own -> unitOfWork
-                        .readDatabaseOf(own.tenant(), () -> partnershipRepository.name(partner))
+                .filter(own -> databases
+                        .readOnly(own.tenant(), () -> partnershipRepository.name(partner))
                         .isPresent())
                 .findFirst()
                 .orElseThrow();
@@ -66,7 +70,7 @@ class AuthorisationRevoker {
      * @param by the brand, or the distributor above them
      */
     List<Long> end(Party by, Set<String> parties) {
-        List<CertifiedAuthorisation> before = unitOfWork.inDatabaseOf(by.tenant(), this::lasting);
+        List<CertifiedAuthorisation> before = databases.inTransaction(by.tenant(), this::lasting);
         Revoked revoked = revoke(by, parties);
         Set<String> gone = new HashSet<>(revoked.authorisations());
         for (int tier = 1; tier < ChainLimits.AUTHORISATION_DEPTH_MAX; tier++) {
@@ -93,7 +97,7 @@ class AuthorisationRevoker {
 
     private Revoked revoke(Party by, Set<String> parties) {
         boolean anyTier = by.tenant().equals(by.organisation()) && rules.haveBrandPowers();
-        return unitOfWork.inDatabaseOf(by.organisation(), () -> {
+        return databases.inTransaction(by.organisation(), () -> {
             List<CertifiedAuthorisation> revocable = lasting().stream()
                     .filter(auth -> anyTier || auth.byParty().equals(by.id()))
                     .toList();

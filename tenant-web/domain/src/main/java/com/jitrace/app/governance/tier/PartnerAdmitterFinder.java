@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.suspension.SuspensionQueries;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -27,6 +28,7 @@ import java.util.Set;
 @Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR})
 public class PartnerAdmitterFinder {
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final ReadModelQueries readModelQueries;
     private final TeamService teamService;
@@ -37,6 +39,7 @@ public class PartnerAdmitterFinder {
     @Inject
     PartnerAdmitterFinder(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             ReadModelQueries readModelQueries,
             TeamService teamService,
@@ -44,6 +47,7 @@ public class PartnerAdmitterFinder {
             TerritoryQueries territoryQueries,
             SuspensionQueries suspensionQueries) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.readModelQueries = readModelQueries;
         this.teamService = teamService;
@@ -81,14 +85,14 @@ public class PartnerAdmitterFinder {
     private Optional<Set<String>> territory(Party party, CertifiedAuthorisation right) {
         List<CertifiedAuthorisation> own =
                 unitOfWork.inTransaction(() -> readModelQueries.authorisationsOf(party.id()));
-        return unitOfWork.readDatabaseOf(party.tenant(), () -> territoryQueries.of(party.id(), own)).periods().stream()
+        return databases.readOnly(party.tenant(), () -> territoryQueries.of(party.id(), own)).periods().stream()
                 .filter(period -> period.authorisation().id().equals(right.id()) && period.isInForce(unitOfWork.now()))
                 .map(TerritoryPeriod::areas)
                 .findFirst();
     }
 
     boolean isBrandSuspended(PartnerAdmitter patron) {
-        return unitOfWork.readDatabaseOf(patron.party().tenant(), suspensionQueries::isInForce);
+        return databases.readOnly(patron.party().tenant(), suspensionQueries::isInForce);
     }
 
     /** @param id "" if there is only one */

@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.PartnerRepository;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -27,6 +28,7 @@ class PartnerDirectoryWriter {
     static final int LISTED_BY_ALL_DISTRIBUTORS_MAX = 10_000;
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final PartnerRepository partners;
     private final ListedPartnerRepository listed;
@@ -36,12 +38,14 @@ class PartnerDirectoryWriter {
     @Inject
     PartnerDirectoryWriter(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             PartnerRepository partners,
             ListedPartnerRepository listed,
             PartnerAdmissionWriter partnerAdmissionWriter,
             TerritoryService territories) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.partners = partners;
         this.listed = listed;
@@ -50,12 +54,12 @@ class PartnerDirectoryWriter {
     }
 
     PartnerDirectory directoryOf(PartnerAdmitter patron) {
-        return patron.partOf(unitOfWork.readDatabaseOf(patron.party().tenant(), () -> partners.directory()));
+        return patron.partOf(databases.readOnly(patron.party().tenant(), () -> partners.directory()));
     }
 
     /** Why a patron cannot list so many further partners. */
     Optional<FieldFault> againstListing(PartnerAdmitter patron, int more) {
-        return unitOfWork.readDatabaseOf(patron.party().tenant(), () -> beyondLimit(patron, more));
+        return databases.readOnly(patron.party().tenant(), () -> beyondLimit(patron, more));
     }
 
     private Optional<FieldFault> beyondLimit(PartnerAdmitter patron, int more) {
@@ -80,7 +84,7 @@ class PartnerDirectoryWriter {
             partner.organisation()
                     .ifPresent(id -> keys.put(
                             partner.party(),
-                            unitOfWork.inDatabaseOf(
+                            databases.inTransaction(
                                     id, () -> listed.addOwnKey(id, partner.party(), brand.organisation()))));
         }
         if (patron.isBrand()) {
@@ -92,7 +96,7 @@ class PartnerDirectoryWriter {
         // these rows do nothing until the entries exist, and AdmittedPartnerRegistrar then enters the partners in
         // the
         // directory
-        keys.putAll(unitOfWork.inDatabaseOf(brand.organisation(), () -> prepare(brand, change)));
+        keys.putAll(databases.inTransaction(brand.organisation(), () -> prepare(brand, change)));
         return unitOfWork.inTransaction(
                 () -> run.portion(() -> stored(change, partnerAdmissionWriter.write(patron, change, keys))));
     }

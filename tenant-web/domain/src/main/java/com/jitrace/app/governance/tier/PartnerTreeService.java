@@ -15,6 +15,7 @@ import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -96,6 +97,7 @@ public class PartnerTreeService {
     private static final Set<String> SORTABLE = Set.of("partner", "number", "salesperson", "sites", "stock");
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final PartnerLookup partnerLookup;
     private final ReadModelQueries readModelQueries;
@@ -109,6 +111,7 @@ public class PartnerTreeService {
     @Inject
     PartnerTreeService(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             PartnerLookup partnerLookup,
             ReadModelQueries readModelQueries,
@@ -120,6 +123,7 @@ public class PartnerTreeService {
             PartnerStockQueries partnerStockQueries) {
         this.partnershipService = partnershipService;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.partnerLookup = partnerLookup;
         this.readModelQueries = readModelQueries;
@@ -188,7 +192,7 @@ public class PartnerTreeService {
 
     private List<Member> bySum(List<Member> members, List<Channel> channels, Supplier<Map<String, Long>> query) {
         Map<String, Long> sums = new HashMap<>();
-        channels.forEach(channel -> sums.putAll(unitOfWork.readDatabaseOf(channel.brand(), query)));
+        channels.forEach(channel -> sums.putAll(databases.readOnly(channel.brand(), query)));
         return members.stream()
                 .sorted(Comparator.comparingLong(
                         one -> sums.getOrDefault(one.entry().party(), 0L)))
@@ -220,7 +224,7 @@ public class PartnerTreeService {
 
     /** For each of these parties that has an organisation: 1 if that has an account, else 0. */
     private Map<String, Long> joined(OrganisationId brand, List<String> parties) {
-        return unitOfWork.inControlDatabase(() -> partnerStatisticsQueries.joined(brand, parties));
+        return databases.inControlTransaction(() -> partnerStatisticsQueries.joined(brand, parties));
     }
 
     /** The items that lie with partners whose authorisations have all ended. */
@@ -255,7 +259,7 @@ public class PartnerTreeService {
         Map<String, Long> joined = joined(channel.brand(), parties);
         Function<String, PartnershipState> states = partnershipService.states(parties);
         long now = unitOfWork.now();
-        return unitOfWork.inDatabaseOf(channel.brand(), () -> {
+        return databases.inTransaction(channel.brand(), () -> {
             List<CertifiedAuthorisation> given = readModelQueries.authorisationsOfAny(parties);
             Map<String, List<CertifiedAuthorisation>> lasting = given.stream()
                     .filter(auth -> auth.lasts(now))

@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.account.SamePersonAccountFinder;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.session.RequestOrigin;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
@@ -50,6 +51,7 @@ public class ApprovalService {
     private static final Pattern ID = Pattern.compile("[0-9a-f]{32}");
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final Instance<ApprovalHandler> decidables;
     private final EventPublisher eventPublisher;
     private final SamePersonAccountFinder samePersonAccountFinder;
@@ -58,11 +60,13 @@ public class ApprovalService {
     @Inject
     ApprovalService(
             UnitOfWork unitOfWork,
+            Databases databases,
             @Any Instance<ApprovalHandler> decidables,
             EventPublisher eventPublisher,
             SamePersonAccountFinder samePersonAccountFinder,
             ApprovalRequestRepository approvalRequestRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.decidables = decidables;
         this.eventPublisher = eventPublisher;
         this.samePersonAccountFinder = samePersonAccountFinder;
@@ -114,7 +118,7 @@ public class ApprovalService {
         if (hindered.isPresent()) {
             return new Hindered(hindered.get().code(), hindered.get().arguments());
         }
-        return unitOfWork.inDatabaseOf(who.organisation(), () -> {
+        return databases.inTransaction(who.organisation(), () -> {
             // The lock comes before any other read, so that the second of two simultaneous decisions sees the first
             // one.
             return approvalRequestRepository
@@ -196,7 +200,7 @@ public class ApprovalService {
                 .filter(handler -> handler.deciders().stream().anyMatch(who::has))
                 .map(ApprovalHandler::kind)
                 .toList();
-        return unitOfWork.inDatabaseOf(
+        return databases.inTransaction(
                 who.organisation(), () -> approvalRequestRepository.newest(who.accountId(), kinds, offset, ROWS_MAX));
     }
 
@@ -213,8 +217,8 @@ public class ApprovalService {
     public Optional<ApprovalRequest> find(String id) {
         SignedInUser who = unitOfWork.user();
         return ID.matcher(id).matches()
-                ? unitOfWork
-                        .inDatabaseOf(who.organisation(), () -> approvalRequestRepository.find(id))
+                ? databases
+                        .inTransaction(who.organisation(), () -> approvalRequestRepository.find(id))
                         .filter(request -> request.isAskedBy(who) || isForRole(request, who))
                 : Optional.empty();
     }
@@ -230,7 +234,7 @@ public class ApprovalService {
         Role.AUDITOR
     })
     public List<ApprovalRequest> waitingFor(SignedInUser who) {
-        return unitOfWork.inDatabaseOf(who.organisation(), () -> approvalRequestRepository.waiting(ROWS_MAX)).stream()
+        return databases.inTransaction(who.organisation(), () -> approvalRequestRepository.waiting(ROWS_MAX)).stream()
                 .filter(request -> isFor(request, who))
                 .toList();
     }

@@ -3,6 +3,7 @@ package com.jitrace.app.organisation.factor;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.session.RequestOrigin;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -12,6 +13,7 @@ import java.util.Optional;
 @ApplicationScoped
 public class SecondFactorChallengeService {
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final PasskeyVerifier passkeyVerifier;
     private final SessionAssuranceService sessionAssuranceService;
     private final SecurityLog log;
@@ -20,11 +22,13 @@ public class SecondFactorChallengeService {
     @Inject
     SecondFactorChallengeService(
             UnitOfWork unitOfWork,
+            Databases databases,
             PasskeyVerifier passkeyVerifier,
             SessionAssuranceService sessionAssuranceService,
             SecurityLog log,
             SecondFactorCodes secondFactorCodes) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.passkeyVerifier = passkeyVerifier;
         this.sessionAssuranceService = sessionAssuranceService;
         this.log = log;
@@ -35,8 +39,8 @@ public class SecondFactorChallengeService {
     public Optional<String> passkey(String answer) {
         String own = unitOfWork.user().accountId();
         return settle(
-                unitOfWork
-                        .inControlDatabase(() -> passkeyVerifier.use(answer))
+                databases
+                        .inControlTransaction(() -> passkeyVerifier.use(answer))
                         .filter(found -> found.accountId().equals(own)),
                 "factors.passkey-refused");
     }

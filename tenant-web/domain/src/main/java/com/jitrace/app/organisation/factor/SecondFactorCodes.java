@@ -3,6 +3,7 @@ package com.jitrace.app.organisation.factor;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.credential.SignInThrottle;
 import com.jitrace.app.organisation.key.SecretSealer;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -16,6 +17,7 @@ class SecondFactorCodes {
     private static final String SEALED_AS = "app secret";
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final SecretSealer secretSealer;
     private final SignInThrottle signInThrottle;
     private final RandomGenerator random;
@@ -25,12 +27,14 @@ class SecondFactorCodes {
     @Inject
     SecondFactorCodes(
             UnitOfWork unitOfWork,
+            Databases databases,
             SecretSealer secretSealer,
             SignInThrottle signInThrottle,
             RandomGenerator random,
             SecondFactorRepository secondFactorRepository,
             RecoveryCodes recoveryCodes) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.secretSealer = secretSealer;
         this.signInThrottle = signInThrottle;
         this.random = random;
@@ -74,9 +78,10 @@ class SecondFactorCodes {
     /** The signed-in person's factor that has this code, which then counts no more; call {@link #takeTry} first. */
     Optional<SecondFactor> use(String typed) {
         String own = unitOfWork.user().accountId();
-        Optional<SecondFactor> shown = unitOfWork.inControlDatabase(() -> secondFactorRepository.ofAccount(own).stream()
-                .filter(one -> use(one, RecoveryCodes.tidy(typed)))
-                .findFirst());
+        Optional<SecondFactor> shown =
+                databases.inControlTransaction(() -> secondFactorRepository.ofAccount(own).stream()
+                        .filter(one -> use(one, RecoveryCodes.tidy(typed)))
+                        .findFirst());
         shown.ifPresent(one -> signInThrottle.forgive(triesName(), ""));
         return shown;
     }

@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.session.SecondFactorRequiredException;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -25,6 +26,7 @@ public class SecondFactorService {
     private static final int DEVICES_MAX = 10;
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final PasskeyVerifier passkeyVerifier;
     private final SessionAssuranceService sessionAssuranceService;
     private final SecurityLog log;
@@ -35,6 +37,7 @@ public class SecondFactorService {
     @Inject
     SecondFactorService(
             UnitOfWork unitOfWork,
+            Databases databases,
             PasskeyVerifier passkeyVerifier,
             SessionAssuranceService sessionAssuranceService,
             SecurityLog log,
@@ -42,6 +45,7 @@ public class SecondFactorService {
             SecondFactorPolicyQueries secondFactorPolicyQueries,
             SecondFactorRepository secondFactorRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.passkeyVerifier = passkeyVerifier;
         this.sessionAssuranceService = sessionAssuranceService;
         this.log = log;
@@ -51,7 +55,7 @@ public class SecondFactorService {
     }
 
     public List<SecondFactor> own() {
-        return unitOfWork.inControlDatabase(
+        return databases.inControlTransaction(
                 () -> secondFactorRepository.ofAccount(unitOfWork.user().accountId()));
     }
 
@@ -94,7 +98,7 @@ public class SecondFactorService {
                 return new NotChanged("factors.too-many");
             }
             secondFactorRepository.insert(factor);
-            unitOfWork.afterCommit(() ->
+            databases.afterCommit(() ->
                     sessionAssuranceService.confirm(RequestOrigin.current().session()));
             return changed(
                     SecurityEvent.Kind.FACTOR_ADDED,
@@ -143,12 +147,12 @@ public class SecondFactorService {
         }
         return isSignInTooOld()
                 ? new NotChanged("factors.sign-in-again")
-                : unitOfWork.inControlDatabase(() -> work.apply(
+                : databases.inControlTransaction(() -> work.apply(
                         secondFactorRepository.ofAccount(unitOfWork.user().accountId())));
     }
 
     private Change changed(SecurityEvent.Kind kind, String subject, List<String> recoveryCodes) {
-        unitOfWork.afterCommit(() -> log.record(unitOfWork.user(), kind, subject));
+        databases.afterCommit(() -> log.record(unitOfWork.user(), kind, subject));
         return new Changed(recoveryCodes);
     }
 }

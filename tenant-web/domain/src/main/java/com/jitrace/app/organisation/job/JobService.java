@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -45,6 +46,7 @@ public class JobService {
     private static final Pattern ID = Pattern.compile("[0-9a-f]{32}");
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final WorkRunner runner;
     private final JobFolder folder;
     private final JobHandlerRegistry jobHandlerRegistry;
@@ -54,12 +56,14 @@ public class JobService {
     @Inject
     JobService(
             UnitOfWork unitOfWork,
+            Databases databases,
             WorkRunner runner,
             JobFolder folder,
             JobHandlerRegistry jobHandlerRegistry,
             SecurityLog log,
             JobRepository jobRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.runner = runner;
         this.folder = folder;
         this.jobHandlerRegistry = jobHandlerRegistry;
@@ -155,7 +159,7 @@ public class JobService {
         if (!ID.matcher(id).matches()) {
             return new NotFound();
         }
-        return unitOfWork.inDatabaseOf(
+        return databases.inTransaction(
                 who.organisation(),
                 () -> jobRepository
                         .lock(id)

@@ -3,6 +3,7 @@ package com.jitrace.app.passport.author;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.ScannedLabelText;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.subject.PassportSubjectFinder;
@@ -42,6 +43,7 @@ class PassportSubjectResolver {
     }
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final PassportSubjectFinder passportSubjectFinder;
     private final CodeLookup codeLookup;
     private final ReadModelQueries readModelQueries;
@@ -50,11 +52,13 @@ class PassportSubjectResolver {
     @Inject
     PassportSubjectResolver(
             UnitOfWork unitOfWork,
+            Databases databases,
             PassportSubjectFinder passportSubjectFinder,
             CodeLookup codeLookup,
             ReadModelQueries readModelQueries,
             PassportItemBySerialQueries passportItemBySerialQueries) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.passportSubjectFinder = passportSubjectFinder;
         this.codeLookup = codeLookup;
         this.readModelQueries = readModelQueries;
@@ -114,9 +118,9 @@ class PassportSubjectResolver {
 
     private Map<String, List<PassportItemBySerialQueries.NumberedItem>> numbered(
             PassportAuthor author, List<String> serials) {
-        List<PassportItemBySerialQueries.NumberedItem> recorded = unitOfWork.readDatabaseOf(
-                unitOfWork.user().organisation(), () -> passportItemBySerialQueries.partsWithSerials(serials));
-        List<PassportItemBySerialQueries.NumberedItem> described = unitOfWork.readDatabaseOf(
+        List<PassportItemBySerialQueries.NumberedItem> recorded =
+                unitOfWork.readOnly(() -> passportItemBySerialQueries.partsWithSerials(serials));
+        List<PassportItemBySerialQueries.NumberedItem> described = databases.readOnly(
                 author.brand(),
                 () -> passportItemBySerialQueries.passportsWithSerials(serials).stream()
                         .filter(item -> author.isBrand()

@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.partner.PartnershipService;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -26,6 +27,7 @@ public class WritablePassportBrandFinder {
     public record FoundSubjects(PassportAuthor author, Map<String, PassportSubject> byText) {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final PartnershipService partnershipService;
     private final PackPassportDefinitionCache packPassportDefinitionCache;
@@ -36,6 +38,7 @@ public class WritablePassportBrandFinder {
     @Inject
     WritablePassportBrandFinder(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             PartnershipService partnershipService,
             PackPassportDefinitionCache packPassportDefinitionCache,
@@ -43,6 +46,7 @@ public class WritablePassportBrandFinder {
             PassportSubjectResolver passportSubjectResolver,
             PassportPermitRepository passportPermitRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.partnershipService = partnershipService;
         this.packPassportDefinitionCache = packPassportDefinitionCache;
@@ -89,7 +93,7 @@ public class WritablePassportBrandFinder {
                     : Optional.empty();
         }
         long now = unitOfWork.now();
-        return unitOfWork.readDatabaseOf(brand, () -> passportPermitRepository.ofParty(party.id())).stream()
+        return databases.readOnly(brand, () -> passportPermitRepository.ofParty(party.id())).stream()
                 .findFirst()
                 .filter(permit -> !organisationDirectory.hasEnded(brand))
                 .map(permit -> new PassportAuthor(
@@ -102,7 +106,7 @@ public class WritablePassportBrandFinder {
                                 .filter(type -> type.pack().id().equals(permit.pack()))
                                 .toList(),
                         Optional.of(permit),
-                        unitOfWork.inDatabaseOf(brand, () -> readModelQueries.authorisationsOf(party.id())).stream()
+                        databases.inTransaction(brand, () -> readModelQueries.authorisationsOf(party.id())).stream()
                                 .filter(one -> one.from() <= now && one.lasts(now))
                                 .toList()));
     }

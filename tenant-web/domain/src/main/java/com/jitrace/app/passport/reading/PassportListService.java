@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.author.PassportAuthor;
 import com.jitrace.app.passport.author.WritablePassportBrandFinder;
@@ -51,6 +52,7 @@ public class PassportListService {
             String writtenBy) {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final PassportSubjectFinder passportSubjectFinder;
     private final PassportVersionRepository passportVersionRepository;
     private final WritablePassportBrandFinder writablePassportBrandFinder;
@@ -60,12 +62,14 @@ public class PassportListService {
     @Inject
     PassportListService(
             UnitOfWork unitOfWork,
+            Databases databases,
             PassportSubjectFinder passportSubjectFinder,
             PassportVersionRepository passportVersionRepository,
             WritablePassportBrandFinder writablePassportBrandFinder,
             PassportListQueries passportListQueries,
             PassportDraftRepository passportDraftRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.passportSubjectFinder = passportSubjectFinder;
         this.passportVersionRepository = passportVersionRepository;
         this.writablePassportBrandFinder = writablePassportBrandFinder;
@@ -162,7 +166,7 @@ public class PassportListService {
         WritablePassportBrandFinder.FoundSubjects found = writablePassportBrandFinder.find(List.of(text));
         PassportAuthor author = found.author();
         return Optional.ofNullable(found.byText().get(text))
-                .map(subject -> unitOfWork.inDatabaseOf(author.brand(), () -> {
+                .map(subject -> databases.inTransaction(author.brand(), () -> {
                     Optional<PassportDraft> draft =
                             passportDraftRepository.find(subject).filter(any -> author.isBrand());
                     String chosen = passportVersionRepository

@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
 import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.importing.Importer;
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.passport.author.WritablePassportBrandFinder;
 import com.jitrace.app.passport.format.PassportChange;
 import com.jitrace.app.passport.format.PassportImportFile;
@@ -58,16 +58,16 @@ public class PassportImporter implements Importer {
         }
     }
 
-    private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final PassportService passportService;
     private final WritablePassportBrandFinder writablePassportBrandFinder;
 
     @Inject
     PassportImporter(
-            UnitOfWork unitOfWork,
+            Databases databases,
             PassportService passportService,
             WritablePassportBrandFinder writablePassportBrandFinder) {
-        this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.passportService = passportService;
         this.writablePassportBrandFinder = writablePassportBrandFinder;
     }
@@ -128,8 +128,8 @@ public class PassportImporter implements Importer {
         List<SubjectRow> rows = locate(all, names, found, check);
         List<String> products =
                 rows.stream().map(one -> one.subject().productId()).distinct().toList();
-        unitOfWork
-                .inDatabaseOf(target.author().brand(), () -> passportService.otherPacks(declared, products))
+        databases
+                .inTransaction(target.author().brand(), () -> passportService.otherPacks(declared, products))
                 .forEach(check::fault);
         List<SubjectRow> changed = changed(rows, target, language, check);
         return run -> write(changed, target, language, run);
@@ -175,7 +175,7 @@ public class PassportImporter implements Importer {
             check.progress(from);
             List<PassportService.Located> portion = portion(rows, from);
             stored.clear();
-            stored.putAll(unitOfWork.inDatabaseOf(target.author().brand(), () -> passportService.stored(portion)));
+            stored.putAll(databases.inTransaction(target.author().brand(), () -> passportService.stored(portion)));
             for (int at = 0; at < portion.size(); at++) {
                 SubjectRow one = rows.get(from + at);
                 List<FieldFault> forbidden = target.author()

@@ -4,6 +4,7 @@ import com.jitrace.app.extension.DeclaredPassport;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportRun;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.author.PassportAuthor;
 import com.jitrace.app.passport.author.WritablePassportBrandFinder;
@@ -40,6 +41,7 @@ public class PassportService {
     record WriteTarget(PassportAuthor author, DeclaredPassport declared) {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final WritablePassportBrandFinder writablePassportBrandFinder;
     private final PassportSubjectFinder passportSubjectFinder;
     private final PassportVersionRepository passportVersionRepository;
@@ -50,6 +52,7 @@ public class PassportService {
     @Inject
     PassportService(
             UnitOfWork unitOfWork,
+            Databases databases,
             WritablePassportBrandFinder writablePassportBrandFinder,
             PassportSubjectFinder passportSubjectFinder,
             PassportVersionRepository passportVersionRepository,
@@ -57,6 +60,7 @@ public class PassportService {
             PassportDraftRepository passportDraftRepository,
             PassportLockQueries passportLockQueries) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.writablePassportBrandFinder = writablePassportBrandFinder;
         this.passportSubjectFinder = passportSubjectFinder;
         this.passportVersionRepository = passportVersionRepository;
@@ -114,7 +118,7 @@ public class PassportService {
     }
 
     private List<FieldFault> warnings(WriteTarget target, Located located, Language language) {
-        return unitOfWork.readDatabaseOf(
+        return databases.readOnly(
                 target.author().brand(),
                 () -> plan(target, List.of(located), language).warnings());
     }
@@ -211,7 +215,7 @@ public class PassportService {
         // a partner's job is in its own database
         SaveResult ofJob = unitOfWork.inTransaction(() -> run.portion(() -> SaveResult.Stored.NOTHING));
         return ofJob instanceof SaveResult.Stored
-                ? unitOfWork.inDatabaseOf(author.brand(), () -> commit(target, located, language))
+                ? databases.inTransaction(author.brand(), () -> commit(target, located, language))
                 : ofJob;
     }
 

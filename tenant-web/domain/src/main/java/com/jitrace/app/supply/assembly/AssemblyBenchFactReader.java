@@ -8,6 +8,7 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.AssemblyItemAndPartsState;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.selection.AccessCheckedCodeResolver;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.InstalledPartRange;
@@ -33,6 +34,7 @@ class AssemblyBenchFactReader {
     private static final int INSIDE_ROWS_MAX = 10_000;
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final AccessCheckedCodeResolver accessCheckedCodeResolver;
     private final CodeLookup codeLookup;
     private final ReadModelQueries readModelQueries;
@@ -42,12 +44,14 @@ class AssemblyBenchFactReader {
     @Inject
     AssemblyBenchFactReader(
             UnitOfWork unitOfWork,
+            Databases databases,
             AccessCheckedCodeResolver accessCheckedCodeResolver,
             CodeLookup codeLookup,
             ReadModelQueries readModelQueries,
             UncodedStockReader uncodedStockReader,
             PartQueries partQueries) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.accessCheckedCodeResolver = accessCheckedCodeResolver;
         this.codeLookup = codeLookup;
         this.readModelQueries = readModelQueries;
@@ -95,7 +99,7 @@ class AssemblyBenchFactReader {
                         part.toString(), codeLookup.findBatch(part.batch()).orElseThrow(), part.index())));
         Optional<NamedPart> built = named.map(located::get).map(this::withLabel);
         Set<String> own = Set.copyOf(uncodedStockReader.ownParties(self));
-        AssemblyItemAndPartsState bench = unitOfWork.inDatabaseOf(
+        AssemblyItemAndPartsState bench = databases.inTransaction(
                 self,
                 () -> new AssemblyItemAndPartsState(
                         built.map(found -> piece(own, found)),
@@ -113,7 +117,7 @@ class AssemblyBenchFactReader {
 
     /** Pieces that are in an item already, by product, as far as this organisation may see them. */
     private Map<String, Long> inside(OrganisationId self, AssemblyItemAndPartsState.Piece item) {
-        Inside known = unitOfWork.inDatabaseOf(self, () -> {
+        Inside known = databases.inTransaction(self, () -> {
             Map<String, Long> byRef = new TreeMap<>();
             Map<String, Long> byProduct = new TreeMap<>();
 

@@ -14,6 +14,7 @@ import com.jitrace.app.goods.selection.ResolvedSelection;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -40,6 +41,7 @@ class AssemblyMovementRecorder {
     private static final EventGoods NO_CODES = EventGoods.unit("0".repeat(32));
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final SelectionResolver resolver;
     private final MovementRules rules;
@@ -50,6 +52,7 @@ class AssemblyMovementRecorder {
     @Inject
     AssemblyMovementRecorder(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             SelectionResolver resolver,
             MovementRules rules,
@@ -58,6 +61,7 @@ class AssemblyMovementRecorder {
             PrintedLots printedLots) {
         this.printedLots = printedLots;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.resolver = resolver;
         this.rules = rules;
@@ -103,8 +107,8 @@ class AssemblyMovementRecorder {
         if (!item.state().status().equals(ItemState.ISSUED)) {
             return Optional.empty();
         }
-        return unitOfWork
-                .readDatabaseOf(item.brand(), () -> printedLots.of(Set.of(item.ref())))
+        return databases
+                .readOnly(item.brand(), () -> printedLots.of(Set.of(item.ref())))
                 .of(item.ref(), item.index(), item.index())
                 .getFirst()
                 .value()
@@ -179,7 +183,7 @@ class AssemblyMovementRecorder {
         if (!ruling.refusals().isEmpty()) {
             return new RecordingResult.NotRecorded(ruling.refusals());
         }
-        RecordingResult recorded = unitOfWork.inDatabaseOf(self, write);
+        RecordingResult recorded = databases.inTransaction(self, write);
         return recorded instanceof RecordingResult.Waiting waiting ? waiting.with(ruling.findings()) : recorded;
     }
 

@@ -11,6 +11,7 @@ import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.hold.BlockedPartFinder;
@@ -65,6 +66,7 @@ public class AssemblyService {
     }
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final AssemblyBenchFactReader assemblyBenchFactReader;
     private final LotPiecePicker lotPiecePicker;
     private final AssemblyMovementRecorder assemblyMovementRecorder;
@@ -79,6 +81,7 @@ public class AssemblyService {
     @Inject
     AssemblyService(
             UnitOfWork unitOfWork,
+            Databases databases,
             AssemblyBenchFactReader assemblyBenchFactReader,
             LotPiecePicker lotPiecePicker,
             AssemblyMovementRecorder assemblyMovementRecorder,
@@ -91,6 +94,7 @@ public class AssemblyService {
             PartQueries partQueries) {
         this.readModelQueries = readModelQueries;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.assemblyBenchFactReader = assemblyBenchFactReader;
         this.lotPiecePicker = lotPiecePicker;
         this.assemblyMovementRecorder = assemblyMovementRecorder;
@@ -202,7 +206,7 @@ public class AssemblyService {
             AssemblyItemAndPartsState.Piece item,
             Optional<PlaceInput> where) {
         String region = where.map(PlaceInput::region).orElse("");
-        return unitOfWork.inDatabaseOf(
+        return databases.inTransaction(
                 item.brand(),
                 () -> built.and(new PartRefusalWording(
                                         blockedPartsFactory.create(readModelQueries), unitOfWork.now(), region)
@@ -234,8 +238,8 @@ public class AssemblyService {
 
     /** The bill comes from the brand's database, also when another organisation builds the product. */
     private BillOfMaterialView bill(AssemblyItemAndPartsState.Piece item) {
-        return unitOfWork
-                .inDatabaseOf(item.brand(), () -> billOfMaterialRepository.of(item.productId()))
+        return databases
+                .inTransaction(item.brand(), () -> billOfMaterialRepository.of(item.productId()))
                 .orElse(new BillOfMaterialView(item.productId(), 0, List.of()));
     }
 

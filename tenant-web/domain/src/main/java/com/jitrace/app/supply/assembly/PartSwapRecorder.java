@@ -6,6 +6,7 @@ import com.jitrace.app.goods.movement.MovementRuleResult;
 import com.jitrace.app.goods.movement.MovementRules;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -48,6 +49,7 @@ public class PartSwapRecorder {
     }
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final MovementRules rules;
     private final Projector projector;
@@ -60,6 +62,7 @@ public class PartSwapRecorder {
     @Inject
     PartSwapRecorder(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             MovementRules rules,
             Projector projector,
@@ -69,6 +72,7 @@ public class PartSwapRecorder {
             BlockedPartFinder.Factory blockedPartsFactory,
             PartQueries partQueries) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.rules = rules;
         this.projector = projector;
@@ -92,7 +96,7 @@ public class PartSwapRecorder {
                 .toList();
         MovementRuleResult ruling = rules.judge(
                 brand, Movement.of(Movement.Procedure.ASSEMBLY, AuthorisableAct.ASSEMBLE, Optional.empty(), shares));
-        return unitOfWork.inDatabaseOf(brand, () -> {
+        return databases.inTransaction(brand, () -> {
             if (outbox.onTheirWay(List.of()).stream()
                     .flatMap(row -> row.statements().stream())
                     .anyMatch(swap::collidesWith)) {

@@ -9,6 +9,7 @@ import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.recording.AssemblyItemAndPartsState;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -42,6 +43,7 @@ public class UncodedStockReader {
             String lot, String label, String productId, long quantity, MaterialMeasureUnit unit, LotDates days) {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final LotRepository lotRepository;
     private final ProductRepository productRepository;
@@ -51,12 +53,14 @@ public class UncodedStockReader {
     @Inject
     UncodedStockReader(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             LotRepository lotRepository,
             ProductRepository productRepository,
             MaterialUnitRepository materialUnitRepository,
             PartQueries partQueries) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.lotRepository = lotRepository;
         this.productRepository = productRepository;
@@ -106,8 +110,8 @@ public class UncodedStockReader {
                     List<UncodedPartStock> held = unitOfWork.inTransaction(() -> partQueries.stockAt(party.id()));
                     return held.isEmpty()
                             ? Stream.empty()
-                            : unitOfWork
-                                    .inDatabaseOf(
+                            : databases
+                                    .inTransaction(
                                             party.tenant(),
                                             () -> held.stream()
                                                     .map(some -> balance(party, some))
@@ -139,8 +143,8 @@ public class UncodedStockReader {
                                 organisationDirectory
                                         .parties(unitOfWork.user().organisation(), PartyScope.NOT_DECLINED)
                                         .stream()
-                                        .flatMap(party -> unitOfWork
-                                                .inDatabaseOf(
+                                        .flatMap(party -> databases
+                                                .inTransaction(
                                                         party.tenant(), () -> productRepository.names(List.of(id)))
                                                 .stream())
                                         .findFirst())

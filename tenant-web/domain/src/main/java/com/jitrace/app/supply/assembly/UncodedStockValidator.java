@@ -10,6 +10,7 @@ import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.partner.PartnerLookup;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -31,6 +32,7 @@ class UncodedStockValidator {
     private static final int LABEL_CHARACTERS_MAX = 40;
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
 
     private final OrganisationDirectory organisationDirectory;
     private final PartnerLookup partnerLookup;
@@ -42,6 +44,7 @@ class UncodedStockValidator {
     @Inject
     UncodedStockValidator(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             PartnerLookup partnerLookup,
             AssemblyMovementRecorder assemblyMovementRecorder,
@@ -50,6 +53,7 @@ class UncodedStockValidator {
             MaterialUnitRepository materialRepository) {
         this.lotRepository = lotRepository;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
 
         this.organisationDirectory = organisationDirectory;
         this.partnerLookup = partnerLookup;
@@ -109,7 +113,7 @@ class UncodedStockValidator {
             return refused("", "capture.not-a-partner");
         }
         long quantity = UncodedStockReader.count(
-                unitOfWork.readDatabaseOf(brand, () -> unit.apply(materialRepository)), flow.quantity(), flow.typed());
+                databases.readOnly(brand, () -> unit.apply(materialRepository)), flow.quantity(), flow.typed());
         if (quantity == 0) {
             return refused(flow.typed(), UncodedStockReader.UNREADABLE);
         }

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.attachment;
 
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -19,6 +20,7 @@ class AttachmentAnchorTask implements ScheduledTask {
     private static final Duration AFTER_REFUSAL = Duration.ofMinutes(15);
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final Outbox outbox;
     private final ChainGateway chain;
@@ -28,12 +30,14 @@ class AttachmentAnchorTask implements ScheduledTask {
     @Inject
     AttachmentAnchorTask(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             Outbox outbox,
             ChainGateway chain,
             AttachmentRepository attachmentRepository,
             OutboxRepository outboxRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.outbox = outbox;
         this.chain = chain;
@@ -49,7 +53,7 @@ class AttachmentAnchorTask implements ScheduledTask {
     @Override
     public void run(OrganisationId brand) {
         String party = organisationDirectory.brandParty(brand);
-        unitOfWork.inDatabaseOf(brand, () -> {
+        databases.inTransaction(brand, () -> {
             for (long id : attachmentRepository.dueSubmissions(unitOfWork.now(), SUBMISSIONS_PER_RUN_MAX)) {
                 outboxRepository
                         .refused(id)

@@ -5,6 +5,7 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.media.MediaFile;
 import com.jitrace.app.goods.media.MediaFileQueries;
 import com.jitrace.app.goods.selection.AccessCheckedCodeResolver;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 class AttachmentPlanner {
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final AccessCheckedCodeResolver accessCheckedCodeResolver;
     private final AttachmentSubjectReader attachmentSubjectReader;
     private final ChainRulesVersion rules;
@@ -33,12 +35,14 @@ class AttachmentPlanner {
     @Inject
     AttachmentPlanner(
             UnitOfWork unitOfWork,
+            Databases databases,
             AccessCheckedCodeResolver accessCheckedCodeResolver,
             AttachmentSubjectReader attachmentSubjectReader,
             ChainRulesVersion rules,
             MediaFileQueries mediaFileQueries,
             AttachmentRepository attachmentRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.accessCheckedCodeResolver = accessCheckedCodeResolver;
         this.attachmentSubjectReader = attachmentSubjectReader;
         this.rules = rules;
@@ -59,7 +63,7 @@ class AttachmentPlanner {
                         .filter(file -> !file.kind().isVideo())
                         .map(MediaFile::hash)
                         .collect(Collectors.toSet()));
-        return unitOfWork.readDatabaseOf(scope.brand(), () -> {
+        return databases.readOnly(scope.brand(), () -> {
             AttachmentSubjectFinder finder = new AttachmentSubjectFinder(scope, items, attachmentSubjectReader);
             List<FileAttachment> known = attachmentRepository.ofFiles(uploaded);
             // only the brand may bring back what it withdrew

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -26,7 +26,7 @@ public class AttachmentReader {
     /** @param file its SHA-256 */
     public record ItemFile(BilingualText kind, String file) {}
 
-    private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final AttachmentAccess access;
     private final ItemAttachedFileReader itemAttachedFileReader;
     private final AttachmentSubjectReader attachmentSubjectReader;
@@ -35,13 +35,13 @@ public class AttachmentReader {
 
     @Inject
     AttachmentReader(
-            UnitOfWork unitOfWork,
+            Databases databases,
             AttachmentAccess access,
             ItemAttachedFileReader itemAttachedFileReader,
             AttachmentSubjectReader attachmentSubjectReader,
             CodeBatchIssuerRepository codeBatchIssuerRepository,
             AttachmentRepository attachmentRepository) {
-        this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.access = access;
         this.itemAttachedFileReader = itemAttachedFileReader;
         this.attachmentSubjectReader = attachmentSubjectReader;
@@ -57,19 +57,19 @@ public class AttachmentReader {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.AUDITOR})
     public ListRows<AttachmentRow> page(String party, ListQuery query) {
         return access.find(party)
-                .map(scope -> unitOfWork
-                        .readDatabaseOf(
+                .map(scope -> databases
+                        .readOnly(
                                 scope.brand(),
                                 () -> attachmentRepository.page(
                                         scope.isOwn() ? "" : scope.party().id(), query))
-                        .load(some -> unitOfWork.readDatabaseOf(scope.brand(), () -> rows(scope, some))))
+                        .load(some -> databases.readOnly(scope.brand(), () -> rows(scope, some))))
                 .orElseGet(() -> ListRows.of(List.of(), query));
     }
 
     /** Those that count for any of these items, newest first. */
     public List<AttachmentRow> ofItems(String ref, ItemStateRun.Span items) {
         return scope(ref)
-                .map(scope -> unitOfWork.readDatabaseOf(scope.brand(), () -> rows(scope, visible(scope, ref, items))))
+                .map(scope -> databases.readOnly(scope.brand(), () -> rows(scope, visible(scope, ref, items))))
                 .orElse(List.of());
     }
 
@@ -97,7 +97,7 @@ public class AttachmentReader {
     public List<ItemFile> held(String ref, int index, List<StoredPartRecord> records) {
         return scope(ref)
                 .filter(AttachmentTargetBrand::isOwn)
-                .map(scope -> unitOfWork.readDatabaseOf(
+                .map(scope -> databases.readOnly(
                         scope.brand(), () -> held(scope, ref, new ItemStateRun.Span(index, index), records)))
                 .orElse(List.of());
     }
@@ -120,8 +120,8 @@ public class AttachmentReader {
         return !record.certificate().isEmpty()
                 && scope(record.ref())
                         .filter(scope -> scope.isOwn() || scope.party().id().equals(record.authorParty()))
-                        .filter(scope -> !unitOfWork
-                                .readDatabaseOf(
+                        .filter(scope -> !databases
+                                .readOnly(
                                         scope.brand(),
                                         () -> attachmentRepository.withdrawn(List.of(
                                                 FileAttachment.ofRecord(record).id())))
@@ -134,7 +134,7 @@ public class AttachmentReader {
     public Map<String, String> makers() {
         return access.find("")
                 .filter(AttachmentTargetBrand::isOwn)
-                .map(scope -> unitOfWork.readDatabaseOf(scope.brand(), () -> attachmentSubjectReader.makers(scope)))
+                .map(scope -> databases.readOnly(scope.brand(), () -> attachmentSubjectReader.makers(scope)))
                 .orElse(Map.of());
     }
 

@@ -2,6 +2,7 @@ package com.jitrace.app.supply.attachment;
 
 import com.jitrace.app.goods.media.MediaFileCopier;
 import com.jitrace.app.goods.media.UploadedZip;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -20,6 +21,7 @@ class AttachmentWriter {
     private static final int NOTES_PER_SUBMISSION_MAX = 500;
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final MediaFileCopier mediaFileCopier;
     private final OrganisationDirectory organisationDirectory;
     private final Outbox outbox;
@@ -28,11 +30,13 @@ class AttachmentWriter {
     @Inject
     AttachmentWriter(
             UnitOfWork unitOfWork,
+            Databases databases,
             MediaFileCopier mediaFileCopier,
             OrganisationDirectory organisationDirectory,
             Outbox outbox,
             AttachmentRepository attachmentRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.mediaFileCopier = mediaFileCopier;
         this.organisationDirectory = organisationDirectory;
         this.outbox = outbox;
@@ -55,7 +59,7 @@ class AttachmentWriter {
         }
         // the brand signs, so that a consumer's proof needs no partner's authorisation
         String signer = organisationDirectory.brandParty(scope.brand());
-        List<Long> submissions = unitOfWork.inDatabaseOf(scope.brand(), () -> {
+        List<Long> submissions = databases.inTransaction(scope.brand(), () -> {
             List<Long> rows = new ArrayList<>();
             for (int from = 0; from < added.size(); from += NOTES_PER_SUBMISSION_MAX) {
                 List<FileAttachment> some =

@@ -13,6 +13,7 @@ import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.notification.NotificationCreator;
 import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
@@ -41,6 +42,7 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class InterBrandSupplyCanceller {
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final SelectionResolver resolver;
     private final EventRecorder eventRecorder;
     private final Outbox outbox;
@@ -55,6 +57,7 @@ class InterBrandSupplyCanceller {
     @Inject
     InterBrandSupplyCanceller(
             UnitOfWork unitOfWork,
+            Databases databases,
             SelectionResolver resolver,
             EventRecorder eventRecorder,
             Outbox outbox,
@@ -66,6 +69,7 @@ class InterBrandSupplyCanceller {
             ItemRunTableRepository itemRunTableRepository) {
         this.codeLookup = codeLookup;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.resolver = resolver;
         this.eventRecorder = eventRecorder;
         this.outbox = outbox;
@@ -138,7 +142,7 @@ class InterBrandSupplyCanceller {
     private ItemSet returnedSinceVoiding(List<SupplyShipmentRepository.SupplyLine> lines) {
         return lines.stream()
                 .map(SupplyShipmentRepository.SupplyLine::pairs)
-                .map(pairs -> unitOfWork.readDatabaseOf(
+                .map(pairs -> databases.readOnly(
                         codeLookup.findBatch(pairs.ref()).orElseThrow().brand(),
                         () -> supplyLinkRepository
                                 .voidedAt(pairs)

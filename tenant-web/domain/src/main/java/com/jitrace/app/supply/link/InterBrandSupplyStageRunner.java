@@ -4,6 +4,7 @@ import com.jitrace.app.goods.code.BatchRefGenerator;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.supplied.StandInItemMapping;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.link.SupplyShipment.SupplyStage;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class InterBrandSupplyStageRunner {
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final BatchRefGenerator batchRefGenerator;
     private final SupplyPermissionService permissions;
     private final SupplyItemLinker supplyItemLinker;
@@ -33,6 +35,7 @@ class InterBrandSupplyStageRunner {
     @Inject
     InterBrandSupplyStageRunner(
             UnitOfWork unitOfWork,
+            Databases databases,
             BatchRefGenerator batchRefGenerator,
             SupplyPermissionService permissions,
             SupplyItemLinker supplyItemLinker,
@@ -41,6 +44,7 @@ class InterBrandSupplyStageRunner {
             SupplyShipmentRepository supplyShipmentRepository,
             OutboxRepository outboxRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.batchRefGenerator = batchRefGenerator;
         this.permissions = permissions;
         this.supplyItemLinker = supplyItemLinker;
@@ -52,7 +56,7 @@ class InterBrandSupplyStageRunner {
 
     /** False while it waits for the chain. */
     boolean advance(SupplyShipment shipment, Party supplier) {
-        List<OutboxMessage> awaited = unitOfWork.readDatabaseOf(
+        List<OutboxMessage> awaited = databases.readOnly(
                 shipment.getStage() == SupplyStage.ISSUING ? supplier.tenant() : supplier.organisation(),
                 () -> shipment.awaitedRows().stream()
                         .flatMap(id -> outboxRepository.find(id).stream())

@@ -11,6 +11,7 @@ import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.ApprovedSourceChecker;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class InterBrandSupplyStarter implements ManufacturerSupplyPort {
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final SupplyPermissionService permissions;
     private final ApprovedSourceChecker approvedSourceChecker;
     private final SupplierItemReader supplierItemReader;
@@ -42,6 +44,7 @@ class InterBrandSupplyStarter implements ManufacturerSupplyPort {
     @Inject
     InterBrandSupplyStarter(
             UnitOfWork unitOfWork,
+            Databases databases,
             SupplyPermissionService permissions,
             ApprovedSourceChecker approvedSourceChecker,
             SupplierItemReader supplierItemReader,
@@ -49,6 +52,7 @@ class InterBrandSupplyStarter implements ManufacturerSupplyPort {
             WorkRunner runner,
             SupplyShipmentRepository supplyShipmentRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.permissions = permissions;
         this.approvedSourceChecker = approvedSourceChecker;
         this.supplierItemReader = supplierItemReader;
@@ -105,7 +109,7 @@ class InterBrandSupplyStarter implements ManufacturerSupplyPort {
     }
 
     private Optional<MovementRefusal> unauthorised(PlaceInput where, SelectionBrandShare parts) {
-        return unitOfWork.readDatabaseOf(
+        return databases.readOnly(
                 parts.party().organisation(),
                 () -> Stream.of(AuthorisableAct.COMMISSION, AuthorisableAct.SHIP)
                         .flatMap(act -> authorisationChooser.refusal(act, Optional.of(where), parts).stream())

@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.background.NextWorkTurn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.background.WorkTurn;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
@@ -25,6 +26,7 @@ class InterBrandSupplyWorker implements BackgroundWork, ScheduledTask {
     private static final int AGE_PER_PAUSE = 20;
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final SupplySenderContext supplySenderContext;
     private final InterBrandSupplyStageRunner interBrandSupplyStageRunner;
     private final SupplyItemLinker supplyItemLinker;
@@ -34,12 +36,14 @@ class InterBrandSupplyWorker implements BackgroundWork, ScheduledTask {
     @Inject
     InterBrandSupplyWorker(
             UnitOfWork unitOfWork,
+            Databases databases,
             SupplySenderContext supplySenderContext,
             InterBrandSupplyStageRunner interBrandSupplyStageRunner,
             SupplyItemLinker supplyItemLinker,
             WorkRunner runner,
             SupplyShipmentRepository supplyShipmentRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.supplySenderContext = supplySenderContext;
         this.interBrandSupplyStageRunner = interBrandSupplyStageRunner;
         this.supplyItemLinker = supplyItemLinker;
@@ -103,6 +107,6 @@ class InterBrandSupplyWorker implements BackgroundWork, ScheduledTask {
     }
 
     private <T> T read(WorkTurn turn, Function<SupplyShipmentRepository, T> query) {
-        return unitOfWork.readDatabaseOf(turn.organisation(), () -> query.apply(supplyShipmentRepository));
+        return databases.readOnly(turn.organisation(), () -> query.apply(supplyShipmentRepository));
     }
 }

@@ -7,6 +7,7 @@ import com.jitrace.app.goods.supplied.StandInItemMapping;
 import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.goods.supplied.SupplyLinksChangedEvent;
 import com.jitrace.app.organisation.event.EventPublisher;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.hold.StandardHoldReasons;
@@ -23,6 +24,7 @@ import java.util.function.Consumer;
 @ApplicationScoped
 class SupplyItemLinker {
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final SupplierItemReader supplierItemReader;
     private final StandInItemIssuer standInItemIssuer;
     private final PartHoldService partHoldService;
@@ -34,6 +36,7 @@ class SupplyItemLinker {
     @Inject
     SupplyItemLinker(
             UnitOfWork unitOfWork,
+            Databases databases,
             SupplierItemReader supplierItemReader,
             StandInItemIssuer standInItemIssuer,
             PartHoldService partHoldService,
@@ -43,6 +46,7 @@ class SupplyItemLinker {
             SupplyShipmentRepository supplyShipmentRepository) {
         this.suppliedItemStandInRegistrar = suppliedItemStandInRegistrar;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.supplierItemReader = supplierItemReader;
         this.standInItemIssuer = standInItemIssuer;
         this.partHoldService = partHoldService;
@@ -54,7 +58,7 @@ class SupplyItemLinker {
     /** A part that the customer has sent back is held when it comes again, because its new stand-in has none of the gate's findings. */
     Optional<MovementRefusal> link(Party supplier, List<StandInItemMapping> all) {
         ItemSet again = all.stream()
-                .map(pairs -> unitOfWork.inDatabaseOf(
+                .map(pairs -> databases.inTransaction(
                         supplierItemReader.batch(pairs.ref()).brand(), () -> {
                             supplyLinkRepository.add(supplier.id(), pairs);
                             return ItemSet.of(
@@ -86,14 +90,14 @@ class SupplyItemLinker {
         StandInItemMapping pairs = line.pairs();
         change(pairs, links -> links.storeTakenBack(pairs, line.cameBack()));
         standInItemIssuer.cancel(supplier, pairs.standInRef(), pairs.takenBack());
-        unitOfWork.inDatabaseOf(supplier.organisation(), () -> {
+        databases.inTransaction(supplier.organisation(), () -> {
             supplyShipmentRepository.unlinked(line);
             return true;
         });
     }
 
     private void change(StandInItemMapping pairs, Consumer<SupplyLinkRepository> change) {
-        unitOfWork.inDatabaseOf(supplierItemReader.batch(pairs.ref()).brand(), () -> {
+        databases.inTransaction(supplierItemReader.batch(pairs.ref()).brand(), () -> {
             change.accept(supplyLinkRepository);
             eventPublisher.publish(new SupplyLinksChangedEvent(unitOfWork.newId(), pairs.ref()));
             return true;

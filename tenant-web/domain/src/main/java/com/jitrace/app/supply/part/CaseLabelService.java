@@ -7,6 +7,7 @@ import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -30,6 +31,7 @@ public class CaseLabelService {
     private static final int LOTS_MAX = 10;
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final UnitLabelRepository unitLabelRepository;
     private final SupplierPartNumberService supplierPartNumberService;
@@ -40,6 +42,7 @@ public class CaseLabelService {
     @Inject
     CaseLabelService(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             UnitLabelRepository unitLabelRepository,
             SupplierPartNumberService supplierPartNumberService,
@@ -47,6 +50,7 @@ public class CaseLabelService {
             PartRepository partRepository,
             UnitRepository unitRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.unitLabelRepository = unitLabelRepository;
         this.supplierPartNumberService = supplierPartNumberService;
@@ -60,7 +64,7 @@ public class CaseLabelService {
         OrganisationId self = unitOfWork.user().organisation();
         List<String> parties = organisationDirectory.partyIds(self);
 
-        return unitOfWork.inDatabaseOf(self, () -> {
+        return databases.inTransaction(self, () -> {
             List<PartRepository.BatchInCase> cases = partRepository.batchesInCases(parties, LABELS_MAX);
             Map<PartRepository.BatchInCase, List<ItemRun>> contents =
                     unitRepository
@@ -101,7 +105,7 @@ public class CaseLabelService {
                 .map(SupplierPartNumberService.Drawn::name)
                 .findFirst()
                 .orElse("");
-        return unitOfWork.inDatabaseOf(
+        return databases.inTransaction(
                 who.organisation(),
                 () -> cases.stream()
                         .map(one -> {

@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.partner.PartnerLookup;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
@@ -41,6 +42,7 @@ public class DelegationService {
     public record Scope(Set<AuthorisableAct> acts, Set<String> products, Set<String> regions, long from, long until) {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final Outbox outbox;
     private final OrganisationDirectory organisationDirectory;
     private final PartnerLookup partnerLookup;
@@ -49,11 +51,13 @@ public class DelegationService {
     @Inject
     DelegationService(
             UnitOfWork unitOfWork,
+            Databases databases,
             Outbox outbox,
             OrganisationDirectory organisationDirectory,
             PartnerLookup partnerLookup,
             ReadModelQueries readModelQueries) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.outbox = outbox;
         this.organisationDirectory = organisationDirectory;
         this.partnerLookup = partnerLookup;
@@ -114,7 +118,7 @@ public class DelegationService {
                 scope.from(),
                 scope.until(),
                 Optional.of(parent));
-        long row = unitOfWork.inDatabaseOf(
+        long row = databases.inTransaction(
                 who.organisation(),
                 () -> outbox.add(who.organisation(), own.get().id(), "authorise", who, List.of(statement)));
         return new Delegated(row, statement.auth());

@@ -6,6 +6,7 @@ import com.jitrace.app.goods.media.MediaFileFinder;
 import com.jitrace.app.goods.media.MediaUploadService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -34,6 +35,7 @@ public class PartFileService {
     }
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final MediaUploadService mediaUploadService;
     private final OrganisationDirectory organisationDirectory;
     private final AllotmentLookup allotmentLookup;
@@ -42,11 +44,13 @@ public class PartFileService {
     @Inject
     PartFileService(
             UnitOfWork unitOfWork,
+            Databases databases,
             MediaUploadService mediaUploadService,
             OrganisationDirectory organisationDirectory,
             AllotmentLookup allotmentLookup,
             MediaFileFinder mediaFileFinder) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.mediaUploadService = mediaUploadService;
         this.organisationDirectory = organisationDirectory;
         this.allotmentLookup = allotmentLookup;
@@ -85,7 +89,7 @@ public class PartFileService {
     }
 
     private boolean isAllotted(Party own, String product, String hash) {
-        return unitOfWork.inDatabaseOf(own.tenant(), () -> allotmentLookup.sharesFile(own.id(), product, hash));
+        return databases.inTransaction(own.tenant(), () -> allotmentLookup.sharesFile(own.id(), product, hash));
     }
 
     private Shown shown(OrganisationId organisation, MediaFile file) {

@@ -8,6 +8,7 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RefusalRollbackException;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -27,6 +28,7 @@ import java.util.Optional;
 @ApplicationScoped
 public class StandInItemIssuer {
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final ApprovedSourceChecker approvedSourceChecker;
     private final AllotmentLookup allotmentLookup;
     private final SupplierLabelAdopter supplierLabelAdopter;
@@ -40,6 +42,7 @@ public class StandInItemIssuer {
     @Inject
     StandInItemIssuer(
             UnitOfWork unitOfWork,
+            Databases databases,
             ApprovedSourceChecker approvedSourceChecker,
             AllotmentLookup allotmentLookup,
             SupplierLabelAdopter supplierLabelAdopter,
@@ -49,6 +52,7 @@ public class StandInItemIssuer {
             SupplierCodeBatchRepository supplierCodeBatchRepository,
             BatchLotAndProductQueries batchLotAndProductQueries) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.approvedSourceChecker = approvedSourceChecker;
         this.allotmentLookup = allotmentLookup;
         this.supplierLabelAdopter = supplierLabelAdopter;
@@ -73,7 +77,7 @@ public class StandInItemIssuer {
                 .ifPresent(issuer -> issuers.put(one.gtin(), issuer)));
         supplierLabelAdopter.prepare(supplier.tenant());
         try {
-            return unitOfWork.inDatabaseOf(supplier.tenant(), () -> {
+            return databases.inTransaction(supplier.tenant(), () -> {
                 allotmentLookup.lock();
                 if (supplierCodeBatchRepository.find(batches.getFirst().ref()).isEmpty()) {
                     batches.forEach(one -> draw(supplier, one, Optional.ofNullable(issuers.get(one.gtin()))));
@@ -115,7 +119,7 @@ public class StandInItemIssuer {
 
     /** The rows of the manufacturer's outbox that issue these batches. */
     public List<Long> issues(Party supplier, List<String> refs) {
-        return unitOfWork.readDatabaseOf(
+        return databases.readOnly(
                 supplier.tenant(),
                 () -> refs.stream()
                         .map(ref -> codeBatchRepository.find(ref).orElseThrow().outboxId())
@@ -124,7 +128,7 @@ public class StandInItemIssuer {
 
     /** Repeatable; does nothing for a batch that was never issued. */
     public void cancel(Party supplier, String ref, BitSet standIns) {
-        unitOfWork.inDatabaseOf(supplier.tenant(), () -> {
+        databases.inTransaction(supplier.tenant(), () -> {
             allotmentLookup.lock();
             ItemSet open = ItemSet.of(ref, supplierLabelAdopter.forget(supplier.tenant(), ref, standIns));
             batchLotAndProductQueries

@@ -12,6 +12,7 @@ import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.session.RequestOrigin;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
@@ -55,6 +56,7 @@ public class SupplierCodeOrderService {
     public record Unknown() implements Fetch {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final AllotmentLookup allotmentLookup;
     private final SupplierAuthorisationChecker supplierAuthorisationChecker;
@@ -71,6 +73,7 @@ public class SupplierCodeOrderService {
     @Inject
     SupplierCodeOrderService(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             AllotmentLookup allotmentLookup,
             SupplierAuthorisationChecker supplierAuthorisationChecker,
@@ -84,6 +87,7 @@ public class SupplierCodeOrderService {
             PartAllotmentRepository partAllotmentRepository,
             SupplierCodeBatchRepository supplierCodeBatchRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.allotmentLookup = allotmentLookup;
         this.supplierAuthorisationChecker = supplierAuthorisationChecker;
@@ -109,8 +113,8 @@ public class SupplierCodeOrderService {
         }
         SignedInUser who = unitOfWork.user();
         Optional<Party> own = own(party);
-        Optional<SignedInUser> granter = own.flatMap(mine -> unitOfWork
-                .inDatabaseOf(
+        Optional<SignedInUser> granter = own.flatMap(mine -> databases
+                .inTransaction(
                         mine.tenant(),
                         () -> partAllotmentRepository.find(mine.id(), product).map(CodeAllotment::grantedBy))
                 .flatMap(accountService::byId));
@@ -118,7 +122,7 @@ public class SupplierCodeOrderService {
             return new NotDrawn("part.unknown", "");
         }
         String ref = batchRefGenerator.unusedRef();
-        return unitOfWork.inDatabaseOf(own.get().tenant(), () -> {
+        return databases.inTransaction(own.get().tenant(), () -> {
             reserving.alone();
             Optional<CodeAllotment> allotment = partAllotmentRepository.find(party, product);
             if (allotment.isEmpty() || !supplierAuthorisationChecker.covers(party, product)) {
@@ -148,7 +152,7 @@ public class SupplierCodeOrderService {
         for (Party party : organisationDirectory.parties(who.organisation(), PartyScope.NOT_DECLINED)) {
             if (!party.tenant().equals(party.organisation())) {
                 BaseUrl address = codeListWriter.address(party.tenant());
-                Fetch fetch = unitOfWork.inDatabaseOf(party.tenant(), () -> fetch(who, party, ref, address));
+                Fetch fetch = databases.inTransaction(party.tenant(), () -> fetch(who, party, ref, address));
                 if (fetch instanceof Fetched) {
                     log.record(who, SecurityEvent.Kind.EXPORT, ref + ".csv");
                 }

@@ -3,6 +3,7 @@ package com.jitrace.app.supply.part;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -59,6 +60,7 @@ public class SupplierPartNumberService {
             int fetched) {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
 
     private final OrganisationDirectory organisationDirectory;
     private final AllotmentLookup allotmentLookup;
@@ -71,6 +73,7 @@ public class SupplierPartNumberService {
     @Inject
     SupplierPartNumberService(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             AllotmentLookup allotmentLookup,
             SupplierAuthorisationChecker supplierAuthorisationChecker,
@@ -79,6 +82,7 @@ public class SupplierPartNumberService {
             SupplierCodeBatchRepository supplierCodeBatchRepository,
             PartRepository partRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
 
         this.organisationDirectory = organisationDirectory;
         this.allotmentLookup = allotmentLookup;
@@ -100,7 +104,7 @@ public class SupplierPartNumberService {
                 .map(Organisation::name)
                 .orElse("");
         String addressee = organisationDirectory.brandParty(party.tenant());
-        return unitOfWork.inDatabaseOf(
+        return databases.inTransaction(
                 party.tenant(),
                 () -> partAllotmentRepository.ofParty(party.id()).stream()
                         .flatMap(allotment -> part(allotment)
@@ -120,8 +124,8 @@ public class SupplierPartNumberService {
     /** The batches that the signed-in supplier drew, newest first. */
     public List<Drawn> drawn() {
         return customers().stream()
-                .flatMap(party -> unitOfWork
-                        .inDatabaseOf(
+                .flatMap(party -> databases
+                        .inTransaction(
                                 party.tenant(),
                                 () -> partAllotmentRepository.ofParty(party.id()).stream()
                                         .flatMap(allotment -> supplierCodeBatchRepository.draws(allotment).stream()

@@ -2,6 +2,7 @@ package com.jitrace.app.supply.purchasing;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -66,6 +67,7 @@ public class SupplierRatingQueries {
     }
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final SupplierManufacturerAccessService supplierManufacturerAccessService;
     private final OrganisationDirectory organisationDirectory;
     private final ReadModelQueries readModelQueries;
@@ -77,6 +79,7 @@ public class SupplierRatingQueries {
     @Inject
     SupplierRatingQueries(
             UnitOfWork unitOfWork,
+            Databases databases,
             SupplierManufacturerAccessService supplierManufacturerAccessService,
             OrganisationDirectory organisationDirectory,
             ReadModelQueries readModelQueries,
@@ -85,6 +88,7 @@ public class SupplierRatingQueries {
             BlockedPartFinder.Factory blockedPartsFactory,
             WhereaboutsQueries whereaboutsQueries) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.supplierManufacturerAccessService = supplierManufacturerAccessService;
         this.organisationDirectory = organisationDirectory;
         this.readModelQueries = readModelQueries;
@@ -100,7 +104,7 @@ public class SupplierRatingQueries {
         OrganisationId self = unitOfWork.user().organisation();
         String brand = organisationDirectory.ownParty(self).map(Party::id).orElse("");
         List<PartOrder> placed = partOrderService.placed();
-        return unitOfWork.inDatabaseOf(self, () -> {
+        return databases.inTransaction(self, () -> {
             BlockedPartFinder marks = blockedPartsFactory.create(readModelQueries);
             return supplies(Sql.of("TRUE")).stream()
                     .map(supply -> {

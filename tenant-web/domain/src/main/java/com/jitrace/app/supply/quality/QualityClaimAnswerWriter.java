@@ -4,6 +4,7 @@ import com.jitrace.app.goods.media.MediaFileCopier;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.organisation.link.SecretLinkService;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,6 +21,7 @@ class QualityClaimAnswerWriter {
     record Author(String supplier, String name, QualityClaimView.Via via) {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final MediaFileCopier mediaFileCopier;
     private final EventPublisher eventPublisher;
     private final SecretLinkService secretLinkService;
@@ -29,12 +31,14 @@ class QualityClaimAnswerWriter {
     @Inject
     QualityClaimAnswerWriter(
             UnitOfWork unitOfWork,
+            Databases databases,
             MediaFileCopier mediaFileCopier,
             EventPublisher eventPublisher,
             SecretLinkService secretLinkService,
             QualityClaimRepository qualityClaimRepository,
             ComplaintRepository complaintRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.mediaFileCopier = mediaFileCopier;
         this.eventPublisher = eventPublisher;
         this.secretLinkService = secretLinkService;
@@ -60,7 +64,7 @@ class QualityClaimAnswerWriter {
                 .isPresent()) {
             return QualityClaimAnswer.Outcome.FILE;
         }
-        return unitOfWork.inDatabaseOf(
+        return databases.inTransaction(
                 manufacturer,
                 () -> qualityClaimRepository
                         .lockOpen(id)

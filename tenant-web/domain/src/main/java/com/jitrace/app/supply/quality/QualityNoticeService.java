@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -39,6 +40,7 @@ public class QualityNoticeService {
     public record NotGiven(String code, String argument) implements Outcome {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final CodeBatchIssuerRepository codeBatchIssuerRepository;
     private final NamedGoodsFinder named;
@@ -48,12 +50,14 @@ public class QualityNoticeService {
     @Inject
     QualityNoticeService(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             CodeBatchIssuerRepository codeBatchIssuerRepository,
             NamedGoodsFinder named,
             EventPublisher eventPublisher,
             QualityNoticeRepository qualityNoticeRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.codeBatchIssuerRepository = codeBatchIssuerRepository;
         this.named = named;
@@ -100,7 +104,7 @@ public class QualityNoticeService {
             return new NotGiven("quality.unknown", "");
         }
         String title = named.title(who.organisation(), about, found.goods());
-        String id = unitOfWork.inDatabaseOf(who.organisation(), () -> {
+        String id = databases.inTransaction(who.organisation(), () -> {
             QualityNotice notice = new QualityNotice(
                     unitOfWork.newId(), title, found.goods().lot(), finding, who.displayName(), unitOfWork.now());
             return customers.isEmpty() ? keepOwn(notice, found.goods()) : keepGiven(notice.given(), shares, customers);

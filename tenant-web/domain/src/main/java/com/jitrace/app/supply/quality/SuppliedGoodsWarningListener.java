@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.notification.NewNotification;
 import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -37,6 +38,7 @@ class SuppliedGoodsWarningListener implements DomainEventListener {
     private static final Logger LOG = Logger.getLogger(SuppliedGoodsWarningListener.class.getName());
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final Projector projector;
     private final FaultAffectedItemFinder faultAffectedItemFinder;
@@ -48,6 +50,7 @@ class SuppliedGoodsWarningListener implements DomainEventListener {
     @Inject
     SuppliedGoodsWarningListener(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             Projector projector,
             FaultAffectedItemFinder faultAffectedItemFinder,
@@ -56,6 +59,7 @@ class SuppliedGoodsWarningListener implements DomainEventListener {
             SupplyLinkRepository supplyLinkRepository,
             QualityNoticeRepository qualityNoticeRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.projector = projector;
         this.faultAffectedItemFinder = faultAffectedItemFinder;
@@ -84,7 +88,7 @@ class SuppliedGoodsWarningListener implements DomainEventListener {
 
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
-        List<String> parties = unitOfWork.readDatabaseOf(brand, supplyLinkRepository::parties);
+        List<String> parties = databases.readOnly(brand, supplyLinkRepository::parties);
         if (parties.isEmpty()) {
             return Result.DONE;
         }
@@ -107,7 +111,7 @@ class SuppliedGoodsWarningListener implements DomainEventListener {
     }
 
     private void pass(OrganisationId brand, Party supplier, List<SuppliedGoodsWarning> warnings) {
-        List<StandInItemMapping> links = unitOfWork.readDatabaseOf(
+        List<StandInItemMapping> links = databases.readOnly(
                 brand,
                 () -> supplyLinkRepository.issuedTo(
                         supplier.id(), SuppliedGoodsWarning.itemsOf(warnings).refs()));
@@ -120,7 +124,7 @@ class SuppliedGoodsWarningListener implements DomainEventListener {
                 supplier,
                 Stream.concat(theirs.stream(), voided(brand, supplier).stream()).toList());
         if (supplier.organisation().equals(brand)) {
-            theirs.forEach(one -> unitOfWork.inDatabaseOf(brand, () -> noteDelivery(supplier, one)));
+            theirs.forEach(one -> databases.inTransaction(brand, () -> noteDelivery(supplier, one)));
         } else {
             theirs.forEach(one -> tellDistributor(brand, supplier, one));
         }
@@ -132,7 +136,7 @@ class SuppliedGoodsWarningListener implements DomainEventListener {
                 StandardHoldReasons.SUPPLY_VOIDED.stored(),
                 StandardHoldReasons.ASK_SUPPLIER.stored(),
                 FaultSeverity.MAJOR);
-        return unitOfWork.readDatabaseOf(brand, () -> supplyLinkRepository.voided(supplier.id())).stream()
+        return databases.readOnly(brand, () -> supplyLinkRepository.voided(supplier.id())).stream()
                 .map(pairs -> ItemSet.of(pairs.standInRef(), pairs.standInsOf(any -> true)))
                 .reduce(ItemSet::or)
                 .filter(items -> !items.isEmpty())

@@ -4,6 +4,7 @@ import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.event.EventPublisher;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 class SupplyWarningReceiver {
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final ReadModelQueries readModelQueries;
     private final PartHoldService partHoldService;
@@ -34,6 +36,7 @@ class SupplyWarningReceiver {
     @Inject
     SupplyWarningReceiver(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             ReadModelQueries readModelQueries,
             PartHoldService partHoldService,
@@ -41,6 +44,7 @@ class SupplyWarningReceiver {
             ProductRepository productRepository,
             QualityNoticeRepository qualityNoticeRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.readModelQueries = readModelQueries;
         this.partHoldService = partHoldService;
@@ -59,7 +63,7 @@ class SupplyWarningReceiver {
         Map<String, SuppliedGoodsWarning> byCause = warnings.stream()
                 .collect(Collectors.toMap(one -> SecretTokens.sha256(source + one.cause()), one -> one));
         ItemSet warned = SuppliedGoodsWarning.itemsOf(warnings);
-        unitOfWork.inDatabaseOf(supplier.tenant(), () -> {
+        databases.inTransaction(supplier.tenant(), () -> {
             Map<String, ItemSet> known = new HashMap<>();
             for (QualityNotice notice : qualityNoticeRepository.passedOnBy(source)) {
                 known.merge(

@@ -6,6 +6,7 @@ import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.trace.TraceService;
@@ -55,6 +56,7 @@ public class RecallService {
     static final String NOTICE = "notice";
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final ReadModelQueries readModelQueries;
     private final RecalledGoodsNames recalledGoodsNames;
@@ -70,6 +72,7 @@ public class RecallService {
     @Inject
     RecallService(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             ReadModelQueries readModelQueries,
             RecalledGoodsNames recalledGoodsNames,
@@ -87,6 +90,7 @@ public class RecallService {
         this.lotRepository = lotRepository;
         this.partQueries = partQueries;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.readModelQueries = readModelQueries;
         this.recalledGoodsNames = recalledGoodsNames;
@@ -167,7 +171,7 @@ public class RecallService {
     Together askTogether(List<RecallScope> scopes, RecallNotice notice, AssemblyRecallService.Occasion occasion) {
         SignedInUser who = unitOfWork.user();
         String party = organisationDirectory.brandParty(who.organisation());
-        return unitOfWork.inDatabaseOf(who.organisation(), () -> {
+        return databases.inTransaction(who.organisation(), () -> {
             Optional<String> refused = occasion.refuse();
             if (refused.isPresent()) {
                 return new NotAsked(refused.get());
@@ -201,7 +205,7 @@ public class RecallService {
     private Asking ask(String kind, List<RecallScope> scopes, Supplier<CanonicalJson> words) {
         SignedInUser who = unitOfWork.user();
         String party = organisationDirectory.brandParty(who.organisation());
-        return unitOfWork.inDatabaseOf(who.organisation(), () -> {
+        return databases.inTransaction(who.organisation(), () -> {
             Optional<RecallImpact> effect =
                     new RecallAffectedItemFinder(recallQueries, unitRepository, readModelQueries).of(scopes);
             if (effect.isEmpty()) {

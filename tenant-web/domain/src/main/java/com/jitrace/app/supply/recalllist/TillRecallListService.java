@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.key.OrganisationKeyRepository;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -34,6 +35,7 @@ public class TillRecallListService {
     public record SignedList(String brand, String list, String key, String signature) {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final RecalledCodeFinder recalledCodeFinder;
     private final Keyring keyring;
@@ -43,12 +45,14 @@ public class TillRecallListService {
     @Inject
     TillRecallListService(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             RecalledCodeFinder recalledCodeFinder,
             Keyring keyring,
             ProjectionProgress projection,
             OrganisationKeyRepository organisationKeyRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.recalledCodeFinder = recalledCodeFinder;
         this.keyring = keyring;
@@ -85,7 +89,7 @@ public class TillRecallListService {
                 .with("unlisted", codes.unlisted())
                 .with("filter", codes.filter().json())
                 .toString();
-        SecretKey key = SecretKey.ofSeed(unitOfWork.readDatabaseOf(
+        SecretKey key = SecretKey.ofSeed(databases.readOnly(
                 brand,
                 () -> keyring.seed(
                         brand,

@@ -3,6 +3,7 @@ package com.jitrace.app.supply.receiving;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.GatePartItem;
@@ -53,6 +54,7 @@ public class GateReturnService {
     private record WaitingGoods(GateScannedGoods arrival, List<GatePartFacts> parts) {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final ReadModelQueries readModelQueries;
     private final PartFactCollector partFactCollector;
     private final UnitFactCollector unitFactCollector;
@@ -66,6 +68,7 @@ public class GateReturnService {
     @Inject
     GateReturnService(
             UnitOfWork unitOfWork,
+            Databases databases,
             ReadModelQueries readModelQueries,
             PartFactCollector partFactCollector,
             UnitFactCollector unitFactCollector,
@@ -78,6 +81,7 @@ public class GateReturnService {
         this.lotInspector = lotInspector;
         this.gateSampler = gateSampler;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.partFactCollector = partFactCollector;
         this.unitFactCollector = unitFactCollector;
@@ -102,7 +106,7 @@ public class GateReturnService {
         if (refusal.isPresent()) {
             return new NotCleared(refusal.get());
         }
-        return unitOfWork.inDatabaseOf(self.organisation(), () -> {
+        return databases.inTransaction(self.organisation(), () -> {
             receivingGateRepository.lockAll();
             return waiting(self, goods)
                     .map(found -> sendBack(self, found.arrival(), found.parts(), words))
@@ -129,7 +133,7 @@ public class GateReturnService {
     /** Asks the rules for movements, before the gates are locked. */
     private Optional<MovementRefusal> refusal(
             OrganisationParties self, AuthorisableAct act, Supplier<Optional<WaitingGoods>> find) {
-        Optional<GateMovement> movement = unitOfWork.inDatabaseOf(
+        Optional<GateMovement> movement = databases.inTransaction(
                 self.organisation(),
                 () -> find.get()
                         .map(found -> new GateMovement(
@@ -199,7 +203,7 @@ public class GateReturnService {
         if (refusal.isPresent()) {
             return new NotCleared(refusal.get());
         }
-        return unitOfWork.inDatabaseOf(self.organisation(), () -> {
+        return databases.inTransaction(self.organisation(), () -> {
             receivingGateRepository.lockAll();
             return unitFactCollector
                     .now(self, unit)

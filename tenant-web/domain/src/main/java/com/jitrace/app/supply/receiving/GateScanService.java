@@ -5,6 +5,7 @@ import com.jitrace.app.goods.movement.MovementRuleResult;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.decision.GatePartItem;
@@ -69,6 +70,7 @@ public class GateScanService {
     public record NoGate() implements Answer {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final PartFactCollector partFactCollector;
     private final GatePartStateRepository gatePartStateRepository;
     private final GateForScanQueries gateForScanQueries;
@@ -79,6 +81,7 @@ public class GateScanService {
     @Inject
     GateScanService(
             UnitOfWork unitOfWork,
+            Databases databases,
             PartFactCollector partFactCollector,
             GatePartStateRepository gatePartStateRepository,
             GateForScanQueries gateForScanQueries,
@@ -88,6 +91,7 @@ public class GateScanService {
         this.gateScanJudge = gateScanJudge;
         this.gateScanReader = gateScanReader;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.partFactCollector = partFactCollector;
         this.gatePartStateRepository = gatePartStateRepository;
         this.gateForScanQueries = gateForScanQueries;
@@ -110,9 +114,9 @@ public class GateScanService {
                     new AskedScan(who, self, scan, clientId(scan), Optional.ofNullable(codes.get(scan.seen())));
             // the facts are read before the gate is locked, so that other scans wait only while this decision is
             // written
-            SeenAtGate seen = unitOfWork.inDatabaseOf(who.organisation(), () -> gateScanReader.look(gate, asked));
+            SeenAtGate seen = databases.inTransaction(who.organisation(), () -> gateScanReader.look(gate, asked));
             MovementRuleResult ofRules = ruling(who.organisation(), seen);
-            Answer answer = unitOfWork.inDatabaseOf(
+            Answer answer = databases.inTransaction(
                     who.organisation(),
                     () -> gateForScanQueries
                             .lockGate(gate)
@@ -151,10 +155,10 @@ public class GateScanService {
                     GateScanInput.putAside(waiting.seen()),
                     unitOfWork.newId(),
                     Optional.ofNullable(codes.get(waiting.seen())));
-            SeenAtGate seen = unitOfWork.inDatabaseOf(organisation, () -> gateScanReader.look(waiting.gateId(), asked));
+            SeenAtGate seen = databases.inTransaction(organisation, () -> gateScanReader.look(waiting.gateId(), asked));
             if (!seen.part().isEmpty() && !seen.lacksRecord()) {
                 MovementRuleResult ofRules = ruling(organisation, seen);
-                unitOfWork.inDatabaseOf(
+                databases.inTransaction(
                         organisation,
                         () -> gateForScanQueries
                                 .lockGate(waiting.gateId())

@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.key.PartyKey;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.gate.ReceivingGateRepository;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -44,6 +45,7 @@ public class GateSnapshotService {
     public record Snapshot(String content, String key, String signature) {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final PartFactCollector partFactCollector;
     private final Keyring keyring;
     private final GateSnapshotCollector gateSnapshotCollector;
@@ -52,11 +54,13 @@ public class GateSnapshotService {
     @Inject
     GateSnapshotService(
             UnitOfWork unitOfWork,
+            Databases databases,
             PartFactCollector partFactCollector,
             Keyring keyring,
             GateSnapshotCollector gateSnapshotCollector,
             ReceivingGateRepository receivingGateRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.partFactCollector = partFactCollector;
         this.keyring = keyring;
         this.gateSnapshotCollector = gateSnapshotCollector;
@@ -67,7 +71,7 @@ public class GateSnapshotService {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
     public Optional<Snapshot> take(String gate, Form form) {
         OrganisationParties self = partFactCollector.self(unitOfWork.user().organisation());
-        return unitOfWork.inDatabaseOf(
+        return databases.inTransaction(
                 self.organisation(),
                 () -> receivingGateRepository
                         .find(gate)
@@ -83,7 +87,7 @@ public class GateSnapshotService {
         OrganisationParties self = partFactCollector.self(unitOfWork.user().organisation());
         return self.brandParty().isEmpty()
                 ? ""
-                : unitOfWork.inDatabaseOf(
+                : databases.inTransaction(
                         self.organisation(),
                         () -> HexFormat.of().formatHex(key(self).publicKey()));
     }

@@ -3,6 +3,7 @@ package com.jitrace.app.supply.receiving;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.GatePartStatus;
@@ -33,6 +34,7 @@ public class QuarantineService {
     public record NotDone(String code) implements Aside {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final UnitFactCollector unitFactCollector;
     private final PartFactCollector partFactCollector;
     private final GateDecisionLog gateDecisionLog;
@@ -46,6 +48,7 @@ public class QuarantineService {
     @Inject
     QuarantineService(
             UnitOfWork unitOfWork,
+            Databases databases,
             UnitFactCollector unitFactCollector,
             PartFactCollector partFactCollector,
             GateDecisionLog gateDecisionLog,
@@ -56,6 +59,7 @@ public class QuarantineService {
             UnitRepository unitRepository,
             GateScanRepository gateScanRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.unitFactCollector = unitFactCollector;
         this.partFactCollector = partFactCollector;
         this.gateDecisionLog = gateDecisionLog;
@@ -79,7 +83,7 @@ public class QuarantineService {
         }
         SignedInUser who = unitOfWork.user();
         OrganisationParties self = partFactCollector.self(who.organisation());
-        return unitOfWork.inDatabaseOf(who.organisation(), () -> {
+        return databases.inTransaction(who.organisation(), () -> {
             receivingGateRepository.lockAll();
             Optional<GateScan> found = gateScanRepository.find(scan);
             Optional<ReceivingGate> gate = found.flatMap(one -> gateForScanQueries.lockGate(one.gateId()));

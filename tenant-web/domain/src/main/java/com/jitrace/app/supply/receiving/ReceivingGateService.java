@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.gate.GatePartNumberRepository;
 import com.jitrace.app.supply.gate.GateSettingsInput;
@@ -46,6 +47,7 @@ public class ReceivingGateService {
     }
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final SecurityLog log;
     private final ReadModelQueries readModelQueries;
     private final GatePartNumberRepository gatePartNumberRepository;
@@ -55,12 +57,14 @@ public class ReceivingGateService {
     @Inject
     ReceivingGateService(
             UnitOfWork unitOfWork,
+            Databases databases,
             SecurityLog log,
             ReadModelQueries readModelQueries,
             GatePartNumberRepository gatePartNumberRepository,
             ReceivingGateRepository receivingGateRepository,
             GateForScanQueries gateForScanQueries) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.log = log;
         this.readModelQueries = readModelQueries;
         this.gatePartNumberRepository = gatePartNumberRepository;
@@ -146,7 +150,7 @@ public class ReceivingGateService {
     @Allowed(Role.BRAND_ADMIN)
     public boolean close(String gate) {
         SignedInUser who = unitOfWork.user();
-        Optional<String> closed = unitOfWork.inDatabaseOf(
+        Optional<String> closed = databases.inTransaction(
                 who.organisation(),
                 () -> gateForScanQueries.lockGate(gate).map(found -> {
                     found.close(unitOfWork.now());

@@ -16,6 +16,7 @@ import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
 import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.importing.Importer;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.PartMeasurementRecord;
@@ -67,6 +68,7 @@ public class PartRecordImporter implements Importer {
             ColumnHeaderDictionary.STATUS.or(ColumnHeaderDictionary.REJECTED).or(header -> header.endsWith("]"));
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final PartCommissioner partCommissioner;
     private final PartAssignmentChecker partAssignmentChecker;
     private final PartRecordWriter partRecordWriter;
@@ -77,6 +79,7 @@ public class PartRecordImporter implements Importer {
     @Inject
     PartRecordImporter(
             UnitOfWork unitOfWork,
+            Databases databases,
             PartCommissioner partCommissioner,
             PartAssignmentChecker partAssignmentChecker,
             PartRecordWriter partRecordWriter,
@@ -84,6 +87,7 @@ public class PartRecordImporter implements Importer {
             UploadedZipRepository uploadedZipRepository,
             RepeatedSerialFinder repeatedSerialFinder) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.partCommissioner = partCommissioner;
         this.partAssignmentChecker = partAssignmentChecker;
         this.partRecordWriter = partRecordWriter;
@@ -227,7 +231,7 @@ public class PartRecordImporter implements Importer {
                 row.record().ref(), ref -> unitOfWork.inTransaction(() -> partRecordWriter.maker(assignment, ref))));
         List<SupplierLotDayPlan.Statement> statements =
                 rows.stream().map(stated).toList();
-        SupplierLotDayPlan days = unitOfWork.readDatabaseOf(
+        SupplierLotDayPlan days = databases.readOnly(
                 assignment.manufacturer(),
                 () -> supplierLotDayRecorder.plan(assignment.product(), assignment.own(), statements, check::fault));
         Predicate<PartSheetRow> isRegistered = unitOfWork.inTransaction(() -> registered(rows));
@@ -252,7 +256,7 @@ public class PartRecordImporter implements Importer {
                         uncovered -> check.faultOfCommit(FieldFault.of("", "part.region", uncovered.allowedCodes())));
         return run -> {
             // the days go first, so that no part is ever recorded without its expiry
-            unitOfWork.inDatabaseOf(
+            databases.inTransaction(
                     assignment.manufacturer(),
                     () -> supplierLotDayRecorder.store(
                             days, taken.stream().map(stated).toList()));

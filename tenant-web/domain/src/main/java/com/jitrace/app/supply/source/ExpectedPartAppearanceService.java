@@ -6,6 +6,7 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.attachment.AttachmentReader;
@@ -37,6 +38,7 @@ public class ExpectedPartAppearanceService {
             List<AttachmentReader.ItemFile> files) {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final CodeLookup codeLookup;
     private final ProductCatalogue productCatalogue;
     private final AttachmentReader attachmentReader;
@@ -46,6 +48,7 @@ public class ExpectedPartAppearanceService {
     @Inject
     ExpectedPartAppearanceService(
             UnitOfWork unitOfWork,
+            Databases databases,
             CodeLookup codeLookup,
             ProductCatalogue productCatalogue,
             AttachmentReader attachmentReader,
@@ -54,6 +57,7 @@ public class ExpectedPartAppearanceService {
         this.sources = sources;
         this.attachmentReader = attachmentReader;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.codeLookup = codeLookup;
         this.productCatalogue = productCatalogue;
         this.partRepository = partRepository;
@@ -69,7 +73,7 @@ public class ExpectedPartAppearanceService {
             String picture = foreign.flatMap(label -> picture(label.brand(), label.productId(), label.ref()))
                     .or(() -> picture(self, item.product(), item.ref()))
                     .orElse("");
-            List<StoredPartRecord> records = unitOfWork.readDatabaseOf(
+            List<StoredPartRecord> records = databases.readOnly(
                     self,
                     () -> partRepository.records(item.ref(), item.index()).stream()
                             .filter(stored -> !partRepository.isRefused(stored))
@@ -82,8 +86,8 @@ public class ExpectedPartAppearanceService {
                             sources.of(stored, item.index()),
                             stored.serial(),
                             stored.lot(),
-                            values(unitOfWork
-                                    .readDatabaseOf(self, () -> partRepository.read(stored))
+                            values(databases
+                                    .readOnly(self, () -> partRepository.read(stored))
                                     .record()
                                     .measured()),
                             files))

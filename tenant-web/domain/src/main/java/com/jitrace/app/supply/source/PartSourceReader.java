@@ -11,6 +11,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.partner.PartnerLookup;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -38,6 +39,7 @@ public class PartSourceReader {
             Caffeine.newBuilder().maximumSize(BATCHES_CACHED_MAX).build();
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final ItemCodeAccessService itemCodeAccessService;
     private final StandInOriginService standInOriginService;
     private final PartnerLookup partnerLookup;
@@ -47,12 +49,14 @@ public class PartSourceReader {
     @Inject
     PartSourceReader(
             UnitOfWork unitOfWork,
+            Databases databases,
             ItemCodeAccessService itemCodeAccessService,
             StandInOriginService standInOriginService,
             PartnerLookup partnerLookup,
             OrganisationDirectory organisationDirectory,
             PartRepository partRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.itemCodeAccessService = itemCodeAccessService;
         this.standInOriginService = standInOriginService;
         this.partnerLookup = partnerLookup;
@@ -89,7 +93,7 @@ public class PartSourceReader {
                 .isEmpty()) {
             return List.of();
         }
-        List<StoredPartRecord> records = unitOfWork.readDatabaseOf(
+        List<StoredPartRecord> records = databases.readOnly(
                 manufacturer,
                 () -> partRepository.records(ref, items.first(), items.last()).stream()
                         .filter(record -> !partRepository.isRefused(record))
@@ -125,7 +129,7 @@ public class PartSourceReader {
         Optional<String> brand =
                 firstMaker(ref).flatMap(organisationDirectory::find).map(Organisation::name);
         Optional<PartRecordOrigin> entered = record.entered();
-        return unitOfWork.readDatabaseOf(manufacturer, () -> {
+        return databases.readOnly(manufacturer, () -> {
             ItemCodeAccessService.RevealedCodes codes =
                     itemCodeAccessService.openOwn(manufacturer, ItemCodeAccessService.CodePurpose.SINGLE_ITEM, ref, 1);
             return IntStream.rangeClosed(Math.max(items.first(), record.first()), Math.min(items.last(), record.last()))

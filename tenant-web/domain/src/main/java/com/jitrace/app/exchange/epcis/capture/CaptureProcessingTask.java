@@ -8,6 +8,7 @@ import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
 import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.app.limit.ReadMemoryBudget;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ReadModelCursorRepository;
@@ -24,6 +25,7 @@ class CaptureProcessingTask implements EpcisTask {
     private static final Duration ISSUE_WAIT_MAX = Duration.ofSeconds(20);
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final CaptureSenderImpersonation captureSenderImpersonation;
     private final EpcisStepPlanner epcisStepPlanner;
     private final EpcisStepWaveSubmitter epcisStepWaveSubmitter;
@@ -38,6 +40,7 @@ class CaptureProcessingTask implements EpcisTask {
     @Inject
     CaptureProcessingTask(
             UnitOfWork unitOfWork,
+            Databases databases,
             CaptureSenderImpersonation captureSenderImpersonation,
             EpcisStepPlanner epcisStepPlanner,
             EpcisStepWaveSubmitter epcisStepWaveSubmitter,
@@ -49,6 +52,7 @@ class CaptureProcessingTask implements EpcisTask {
             EpcisEventRepository epcisEventRepository,
             ReadModelCursorRepository readModelCursorRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.captureSenderImpersonation = captureSenderImpersonation;
         this.epcisStepPlanner = epcisStepPlanner;
         this.epcisStepWaveSubmitter = epcisStepWaveSubmitter;
@@ -63,8 +67,7 @@ class CaptureProcessingTask implements EpcisTask {
 
     @Override
     public Progress advance(OrganisationId organisation) {
-        Optional<RunningEpcisCapture> oldest =
-                unitOfWork.readDatabaseOf(organisation, captureJobRepository::oldestOpen);
+        Optional<RunningEpcisCapture> oldest = databases.readOnly(organisation, captureJobRepository::oldestOpen);
         if (oldest.isEmpty()) {
             return Progress.IDLE;
         }

@@ -4,6 +4,7 @@ import com.jitrace.app.exchange.epcis.capture.EpcisAnchorRepository.DueAnchor;
 import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -23,6 +24,7 @@ class EpcisAnchorTask implements EpcisTask {
     private static final int ANCHORS_PER_TURN_MAX = 50;
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final CaptureSenderImpersonation captureSenderImpersonation;
     private final SigningPartyFinder signingPartyFinder;
     private final Outbox outbox;
@@ -33,6 +35,7 @@ class EpcisAnchorTask implements EpcisTask {
     @Inject
     EpcisAnchorTask(
             UnitOfWork unitOfWork,
+            Databases databases,
             CaptureSenderImpersonation captureSenderImpersonation,
             SigningPartyFinder signingPartyFinder,
             Outbox outbox,
@@ -40,6 +43,7 @@ class EpcisAnchorTask implements EpcisTask {
             EpcisAnchorRepository epcisAnchorRepository,
             EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.captureSenderImpersonation = captureSenderImpersonation;
         this.signingPartyFinder = signingPartyFinder;
         this.outbox = outbox;
@@ -50,7 +54,7 @@ class EpcisAnchorTask implements EpcisTask {
 
     @Override
     public Progress advance(OrganisationId organisation) {
-        List<DueAnchor> open = unitOfWork.readDatabaseOf(
+        List<DueAnchor> open = databases.readOnly(
                 organisation,
                 () -> epcisAnchorRepository.due(
                         signingPartyFinder.areAllowed(), unitOfWork.now(), ANCHORS_PER_TURN_MAX));

@@ -2,6 +2,7 @@ package com.jitrace.app.exchange.epcis.capture;
 
 import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -25,6 +26,7 @@ class EpcisEventRetryTask implements EpcisTask {
     static final int TRIES_WITHOUT_PAUSE = 8;
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final CaptureJobRepository captureJobRepository;
     private final EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory;
     private final PendingEpcisEventRepository pendingEpcisEventRepository;
@@ -32,10 +34,12 @@ class EpcisEventRetryTask implements EpcisTask {
     @Inject
     EpcisEventRetryTask(
             UnitOfWork unitOfWork,
+            Databases databases,
             CaptureJobRepository captureJobRepository,
             EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory,
             PendingEpcisEventRepository pendingEpcisEventRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.captureJobRepository = captureJobRepository;
         this.epcisCaptureRepositoryFactory = epcisCaptureRepositoryFactory;
         this.pendingEpcisEventRepository = pendingEpcisEventRepository;
@@ -45,9 +49,9 @@ class EpcisEventRetryTask implements EpcisTask {
     public Progress advance(OrganisationId organisation) {
         long now = unitOfWork.now();
 
-        return unitOfWork
-                .readDatabaseOf(organisation, () -> pendingEpcisEventRepository.senderToRetry(now))
-                .map(account -> unitOfWork.inDatabaseOf(organisation, () -> start(account, now)))
+        return databases
+                .readOnly(organisation, () -> pendingEpcisEventRepository.senderToRetry(now))
+                .map(account -> databases.inTransaction(organisation, () -> start(account, now)))
                 .orElse(Progress.IDLE);
     }
 

@@ -68,9 +68,7 @@ public class PendingEpcisEventService {
 
     /** The number of documents that need a person. */
     public long countTasks() {
-        return unitOfWork.readDatabaseOf(
-                unitOfWork.user().organisation(),
-                () -> pendingEpcisEventRepository.countCapturesNeedingPerson(overdueBefore()));
+        return unitOfWork.readOnly(() -> pendingEpcisEventRepository.countCapturesNeedingPerson(overdueBefore()));
     }
 
     /** Those that need a person first, then the newest. */

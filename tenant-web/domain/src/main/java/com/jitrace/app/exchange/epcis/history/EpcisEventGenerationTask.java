@@ -12,6 +12,7 @@ import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -44,6 +45,7 @@ public class EpcisEventGenerationTask implements EpcisTask {
     private final Set<OrganisationId> behind = ConcurrentHashMap.newKeySet();
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final CodeLookup codeLookup;
     private final WorkRunner runner;
@@ -57,6 +59,7 @@ public class EpcisEventGenerationTask implements EpcisTask {
     @Inject
     EpcisEventGenerationTask(
             UnitOfWork unitOfWork,
+            Databases databases,
             OrganisationDirectory organisationDirectory,
             CodeLookup codeLookup,
             WorkRunner runner,
@@ -68,6 +71,7 @@ public class EpcisEventGenerationTask implements EpcisTask {
             RecordedEntryReader recordedEntryReader) {
         this.itemCodeAccessService = itemCodeAccessService;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.codeLookup = codeLookup;
         this.runner = runner;
@@ -103,20 +107,20 @@ public class EpcisEventGenerationTask implements EpcisTask {
 
     /** Does one portion; true if it was the last. */
     private boolean follow(OrganisationId organisation) {
-        long after = unitOfWork.readDatabaseOf(organisation, epcisEventRepository::lastLeaf);
+        long after = databases.readOnly(organisation, epcisEventRepository::lastLeaf);
         List<Long> leaves =
-                unitOfWork.readDatabaseOf(organisation, () -> entryFeedQueries.leavesAfter(after, ENTRIES_AT_ONCE_MAX));
+                databases.readOnly(organisation, () -> entryFeedQueries.leavesAfter(after, ENTRIES_AT_ONCE_MAX));
         if (leaves.isEmpty()) {
             return true;
         }
         Set<String> own = Set.copyOf(organisationDirectory.partyIds(organisation));
-        Portion portion = unitOfWork.inDatabaseOf(organisation, () -> read(own, after));
+        Portion portion = databases.inTransaction(organisation, () -> read(own, after));
         Map<String, RevealedCodes> revealed = reveal(organisation, portion);
         portion.entries().forEach(entry -> addSerials(entry, revealed));
         List<EpcisEventRepository.NewEvent> events = portion.entries().stream()
                 .map(entry -> new EpcisEventRepository.NewEvent(entry.event(codeLookup, revealed), entry.head.leaf()))
                 .toList();
-        long reached = unitOfWork.inDatabaseOf(organisation, () -> {
+        long reached = databases.inTransaction(organisation, () -> {
             long stored = epcisEventRepository.lockLastLeaf();
             if (stored != after) {
                 return stored;
@@ -144,7 +148,7 @@ public class EpcisEventGenerationTask implements EpcisTask {
         entry.serials()
                 .forEach(range -> Optional.ofNullable(revealed.get(range.ref()))
                         .filter(RevealedCodes::isAdopted)
-                        .ifPresent(codes -> entry.adoptedEpcs.putAll(unitOfWork.readDatabaseOf(
+                        .ifPresent(codes -> entry.adoptedEpcs.putAll(databases.readOnly(
                                 codes.batch().brand(),
                                 () -> IntStream.rangeClosed(range.first(), range.last())
                                         .boxed()
@@ -179,7 +183,7 @@ public class EpcisEventGenerationTask implements EpcisTask {
                 .flatMap(codeLookup::locate)
                 .filter(item -> link.startsWith(PrintedSerial.URN)
                         || item.gtin().value().equals(Epc.part(link, "01")))
-                .map(item -> unitOfWork.readDatabaseOf(
+                .map(item -> databases.readOnly(
                         organisation, () -> itemHistoryQueries.leavesOfItem(item.ref(), item.index())))
                 .orElse(List.of());
     }

@@ -9,6 +9,7 @@ import com.jitrace.app.exchange.epcis.store.EpcisIndexedField;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.TeamService;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -27,6 +28,7 @@ public class EpcisQueryService {
     private static final int EPCS_AT_ONCE_MAX = 50;
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final EpcisEventGenerationTask epcisEventGenerationTask;
     private final TeamService teamService;
     private final EpcisEventQueries.Factory epcisEventQueriesFactory;
@@ -37,6 +39,7 @@ public class EpcisQueryService {
     @Inject
     EpcisQueryService(
             UnitOfWork unitOfWork,
+            Databases databases,
             EpcisEventGenerationTask epcisEventGenerationTask,
             TeamService teamService,
             EpcisEventQueries.Factory epcisEventQueriesFactory,
@@ -45,6 +48,7 @@ public class EpcisQueryService {
             EpcisDelivery.Factory deliveries) {
         this.deliveries = deliveries;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.epcisEventGenerationTask = epcisEventGenerationTask;
         this.teamService = teamService;
         this.epcisEventQueriesFactory = epcisEventQueriesFactory;
@@ -64,7 +68,7 @@ public class EpcisQueryService {
         if (token.isEmpty()) {
             requireCurrent();
         }
-        EpcisPagedQueryResult<EpcisEventRepository.Row> stored = unitOfWork.readDatabaseOf(self, () -> {
+        EpcisPagedQueryResult<EpcisEventRepository.Row> stored = databases.readOnly(self, () -> {
             EpcisEventQueries search = epcisEventQueriesFactory.create(query);
             PageToken start =
                     token.isEmpty() ? new PageToken(0, 0, epcisEventRepository.lastId(), 0) : PageToken.read(token);

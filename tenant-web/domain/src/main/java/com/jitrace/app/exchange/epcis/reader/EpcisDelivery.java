@@ -12,6 +12,7 @@ import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.session.RequestOrigin;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -151,7 +152,7 @@ public final class EpcisDelivery {
                             .find(organisation)
                             .orElseThrow()
                             .name());
-            services.unitOfWork.inDatabaseOf(brand, () -> {
+            services.databases.inTransaction(brand, () -> {
                 key.ifPresentOrElse(
                         own -> services.log.recordOfKey(
                                 own.accountId(), reader, SecurityEvent.Kind.CODES_DELIVERED, subject),
@@ -165,6 +166,7 @@ public final class EpcisDelivery {
     @Dependent
     public static class Factory {
         private final UnitOfWork unitOfWork;
+        private final Databases databases;
         private final KeyCodeAccessService keyCodeAccessService;
         private final ItemCodeAccessService itemCodeAccessService;
         private final CodeLookup codeLookup;
@@ -174,12 +176,14 @@ public final class EpcisDelivery {
         @Inject
         Factory(
                 UnitOfWork unitOfWork,
+                Databases databases,
                 KeyCodeAccessService keyCodeAccessService,
                 ItemCodeAccessService itemCodeAccessService,
                 CodeLookup codeLookup,
                 OrganisationDirectory organisationDirectory,
                 SecurityLog log) {
             this.unitOfWork = unitOfWork;
+            this.databases = databases;
             this.keyCodeAccessService = keyCodeAccessService;
             this.itemCodeAccessService = itemCodeAccessService;
             this.codeLookup = codeLookup;

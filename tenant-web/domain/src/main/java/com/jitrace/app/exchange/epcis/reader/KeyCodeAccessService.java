@@ -11,6 +11,7 @@ import com.jitrace.app.organisation.approval.ApprovalRequestContent;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.grantor.AccessGrantorValidityQueries;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -23,6 +24,7 @@ import java.util.Set;
 @ApplicationScoped
 public class KeyCodeAccessService implements ApprovalHandler {
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final ApprovalService approvalService;
     private final SecurityLog log;
     private final AccessGrantorValidityQueries accessGrantorValidityQueries;
@@ -32,12 +34,14 @@ public class KeyCodeAccessService implements ApprovalHandler {
     @Inject
     KeyCodeAccessService(
             UnitOfWork unitOfWork,
+            Databases databases,
             ApprovalService approvalService,
             SecurityLog log,
             AccessGrantorValidityQueries accessGrantorValidityQueries,
             ReaderKeyQueries readerKeyQueries,
             CodeReaderRepository codeReaderRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.approvalService = approvalService;
         this.log = log;
         this.accessGrantorValidityQueries = accessGrantorValidityQueries;
@@ -84,8 +88,8 @@ public class KeyCodeAccessService implements ApprovalHandler {
     /** Empty once the key has ended, or its holder was disabled, demoted or reset. Call it outside transactions. */
     Optional<ReaderKeyQueries.ReaderKey> findApproved(OrganisationId brand, String keyId) {
         return find(brand, keyId)
-                .filter(key -> unitOfWork
-                        .readDatabaseOf(brand, () -> codeReaderRepository.find(key.keyLine()))
+                .filter(key -> databases
+                        .readOnly(brand, () -> codeReaderRepository.find(key.keyLine()))
                         .filter(accessGrantorValidityQueries::holdsWithValidKey)
                         .isPresent());
     }
@@ -93,7 +97,7 @@ public class KeyCodeAccessService implements ApprovalHandler {
     private Optional<ReaderKeyQueries.ReaderKey> find(OrganisationId organisation, String keyId) {
         return keyId.isEmpty()
                 ? Optional.empty()
-                : unitOfWork.inControlDatabase(() -> readerKeyQueries.find(organisation, keyId));
+                : databases.inControlTransaction(() -> readerKeyQueries.find(organisation, keyId));
     }
 
     @Override

@@ -12,8 +12,8 @@ import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.organisation.partner.PartnershipService;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -40,7 +40,7 @@ class EpcisPartnerReportRecorder {
 
     private record Subject(String name, String disposition, AlertFinding.Goods goods) {}
 
-    private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final PartnershipService partnershipService;
     private final ProductRepository productRepository;
     private final LotRepository lotRepository;
@@ -49,13 +49,13 @@ class EpcisPartnerReportRecorder {
 
     @Inject
     EpcisPartnerReportRecorder(
-            UnitOfWork unitOfWork,
+            Databases databases,
             PartnershipService partnershipService,
             ProductRepository productRepository,
             LotRepository lotRepository,
             PartnerGoodsReportRepository partnerGoodsReportRepository,
             AlertRecorder alertRecorder) {
-        this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.partnershipService = partnershipService;
         this.productRepository = productRepository;
         this.lotRepository = lotRepository;
@@ -86,7 +86,7 @@ class EpcisPartnerReportRecorder {
         context.directory().brands().stream()
                 .filter(brand -> !brand.equals(context.self()))
                 .flatMap(brand -> partnershipService.lasting(context.self(), brand).stream())
-                .forEach(party -> unitOfWork.inDatabaseOf(party.tenant(), () -> alert(party, reports)));
+                .forEach(party -> databases.inTransaction(party.tenant(), () -> alert(party, reports)));
     }
 
     private boolean alert(Party party, List<ReportedGoods> reports) {

@@ -8,7 +8,7 @@ import com.jitrace.app.goods.adoption.SerialAdoptionService;
 import com.jitrace.app.goods.adoption.SerialListOptions;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.movement.MovementRoles;
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.text.Language;
@@ -31,7 +31,7 @@ class EpcisSerialAdopter {
     /** The others follow when the plan is made again. */
     private static final int PRODUCTS_AT_ONCE_MAX = 50;
 
-    private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final SerialAdoptionService serialAdoptionService;
     private final CodeLookup codeLookup;
     private final ReadModelQueries readModelQueries;
@@ -39,12 +39,12 @@ class EpcisSerialAdopter {
 
     @Inject
     EpcisSerialAdopter(
-            UnitOfWork unitOfWork,
+            Databases databases,
             SerialAdoptionService serialAdoptionService,
             CodeLookup codeLookup,
             ReadModelQueries readModelQueries,
             MovementRoles movementRoles) {
-        this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.serialAdoptionService = serialAdoptionService;
         this.codeLookup = codeLookup;
         this.readModelQueries = readModelQueries;
@@ -119,7 +119,7 @@ class EpcisSerialAdopter {
     boolean isIssued(String ref) {
         return codeLookup
                 .findBatch(ref)
-                .flatMap(batch -> unitOfWork.readDatabaseOf(batch.brand(), () -> readModelQueries.batch(ref)))
+                .flatMap(batch -> databases.readOnly(batch.brand(), () -> readModelQueries.batch(ref)))
                 .isPresent();
     }
 }

@@ -6,6 +6,7 @@ import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
 import com.jitrace.app.exchange.epcis.store.CapturedEntryRepository;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -31,6 +32,7 @@ public class EpcisStepPlanner {
     private static final Duration CORRECTED_WITHIN = Duration.ofDays(7);
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final EpcisCaptureLookupFactory epcisCaptureLookupFactory;
     private final EpcisStepRecorder epcisStepRecorder;
     private final EpcisSerialAdopter epcisSerialAdopter;
@@ -43,6 +45,7 @@ public class EpcisStepPlanner {
     @Inject
     EpcisStepPlanner(
             UnitOfWork unitOfWork,
+            Databases databases,
             EpcisCaptureLookupFactory epcisCaptureLookupFactory,
             EpcisStepRecorder epcisStepRecorder,
             EpcisSerialAdopter epcisSerialAdopter,
@@ -54,6 +57,7 @@ public class EpcisStepPlanner {
         this.epcisStopRecorder = epcisStopRecorder;
         this.epcisWaypointRecorder = epcisWaypointRecorder;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.epcisCaptureLookupFactory = epcisCaptureLookupFactory;
         this.epcisStepRecorder = epcisStepRecorder;
         this.epcisSerialAdopter = epcisSerialAdopter;
@@ -130,7 +134,7 @@ public class EpcisStepPlanner {
     private List<ValidatedEpcisEvent> earlierDeclarations(EpcisMappingContext context, EpcisDocumentOutline outline) {
         return outline.commissioned.isEmpty()
                 ? List.of()
-                : unitOfWork.readDatabaseOf(
+                : databases.readOnly(
                         context.self(),
                         () -> epcisEventRepository.declarations(
                                 "commissioning", context.now() - CORRECTED_WITHIN.toMillis(), DECLARATIONS_MAX));
@@ -167,10 +171,9 @@ public class EpcisStepPlanner {
     /** @param key of the event that is declared wrong */
     private void declare(EpcisEventMapping mapping, String key, EarlierCaptureLeftovers backlog) {
         EpcisMappingContext context = mapping.context();
-        Optional<String> alone =
-                unitOfWork.readDatabaseOf(context.self(), () -> capturedEntryRepository.soleSubmission(key));
+        Optional<String> alone = databases.readOnly(context.self(), () -> capturedEntryRepository.soleSubmission(key));
         Optional<String> shared =
-                unitOfWork.readDatabaseOf(context.self(), () -> capturedEntryRepository.sharedSubmissions(key));
+                databases.readOnly(context.self(), () -> capturedEntryRepository.sharedSubmissions(key));
         AuthorisableAct kind = EpcisActMapping.of(mapping.event()).orElse(AuthorisableAct.OBSERVE);
         if (alone.isEmpty() && shared.isEmpty() && backlog.rests().containsKey(key)) {
             mapping.note(NoMovementReason.DECLARED_WRONG);

@@ -131,11 +131,9 @@ public class EpcisStepRecorder {
                     case NOT_HELD ->
                         blocked.goods().isItems()
                                 && unitOfWork
-                                        .readDatabaseOf(
-                                                unitOfWork.user().organisation(),
-                                                () -> readModelQueries.state(
-                                                        blocked.goods().ref(),
-                                                        blocked.goods().first()))
+                                        .readOnly(() -> readModelQueries.state(
+                                                blocked.goods().ref(),
+                                                blocked.goods().first()))
                                         .status()
                                         .isEmpty();
                     default -> false;

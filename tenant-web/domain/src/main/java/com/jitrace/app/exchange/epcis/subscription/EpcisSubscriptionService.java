@@ -14,6 +14,7 @@ import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.grantor.AccessGrantorValidityQueries;
 import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.site.SiteFinder;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -31,6 +32,7 @@ public class EpcisSubscriptionService {
     private static final int TOKEN_CHARACTERS_MAX = 500;
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final TeamService teamService;
     private final EpcisQueryService epcisQueryService;
     private final SubscriptionEndpoints endpoints;
@@ -43,6 +45,7 @@ public class EpcisSubscriptionService {
     @Inject
     EpcisSubscriptionService(
             UnitOfWork unitOfWork,
+            Databases databases,
             TeamService teamService,
             EpcisQueryService epcisQueryService,
             SubscriptionEndpoints endpoints,
@@ -54,6 +57,7 @@ public class EpcisSubscriptionService {
         this.epcisSubscriptionRepository = epcisSubscriptionRepository;
         this.epcisNamedQueryRepository = epcisNamedQueryRepository;
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.teamService = teamService;
         this.epcisQueryService = epcisQueryService;
         this.endpoints = endpoints;
@@ -118,7 +122,7 @@ public class EpcisSubscriptionService {
     }
 
     public List<JsonObject> all(String query) {
-        return unitOfWork.inDatabaseOf(teamService.leader().organisation(), () -> {
+        return databases.inTransaction(teamService.leader().organisation(), () -> {
             requireQuery(query);
             return epcisSubscriptionRepository.definitionsOf(query);
         });

@@ -6,6 +6,7 @@ import com.jitrace.app.exchange.epcis.query.EpcisEventQuery;
 import com.jitrace.app.exchange.epcis.query.NewEpcisEventFinder;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
 import com.jitrace.app.organisation.site.SiteFinder;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -19,6 +20,7 @@ import java.util.List;
 class EpcisSubscriptionTask implements EpcisTask {
     private static final Duration PAUSE = Duration.ofMinutes(5);
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final NewEpcisEventFinder newEpcisEventFinder;
     private final SubscriptionEndpoints endpoints;
     private final EpcisSubscriptionRepository epcisSubscriptionRepository;
@@ -27,11 +29,13 @@ class EpcisSubscriptionTask implements EpcisTask {
     @Inject
     EpcisSubscriptionTask(
             UnitOfWork unitOfWork,
+            Databases databases,
             NewEpcisEventFinder newEpcisEventFinder,
             SubscriptionEndpoints endpoints,
             EpcisSubscriptionRepository epcisSubscriptionRepository,
             SiteFinder siteFinder) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.newEpcisEventFinder = newEpcisEventFinder;
         this.endpoints = endpoints;
         this.epcisSubscriptionRepository = epcisSubscriptionRepository;
@@ -41,15 +45,15 @@ class EpcisSubscriptionTask implements EpcisTask {
     @Override
     public Progress advance(OrganisationId organisation) {
         List<EpcisSubscriptionRepository.Due> all =
-                unitOfWork.readDatabaseOf(organisation, () -> epcisSubscriptionRepository.due(unitOfWork.now()));
+                databases.readOnly(organisation, () -> epcisSubscriptionRepository.due(unitOfWork.now()));
         for (EpcisSubscriptionRepository.Due due : all) {
             // finding events logs their codes as delivered
-            if (unitOfWork.inDatabaseOf(organisation, () -> pauseUnlessReady(due))) {
+            if (databases.inTransaction(organisation, () -> pauseUnlessReady(due))) {
                 continue;
             }
             NewEpcisEventFinder.Found found = newEpcisEventFinder.after(
                     organisation, due.keyLine(), due.cursor(), EpcisEventQuery.parameters(due.query()));
-            unitOfWork.inDatabaseOf(organisation, () -> serve(organisation, due, found));
+            databases.inTransaction(organisation, () -> serve(organisation, due, found));
         }
         return all.isEmpty() ? Progress.IDLE : Progress.ADVANCED;
     }

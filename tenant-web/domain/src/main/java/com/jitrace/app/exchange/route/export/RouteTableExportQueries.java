@@ -5,6 +5,7 @@ import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.SecretTokens;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
@@ -37,6 +38,7 @@ public class RouteTableExportQueries {
     private record BatchRow(String cursor, String ref, List<Object> cells) {}
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final GoodsNameQueries goodsNameQueries;
     private final OrganisationDirectory organisationDirectory;
     private final Session session;
@@ -46,12 +48,14 @@ public class RouteTableExportQueries {
     @Inject
     RouteTableExportQueries(
             UnitOfWork unitOfWork,
+            Databases databases,
             GoodsNameQueries goodsNameQueries,
             OrganisationDirectory organisationDirectory,
             Session session,
             EntryFeedQueries entryFeedQueries,
             WhereaboutsQueries whereaboutsQueries) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.goodsNameQueries = goodsNameQueries;
         this.organisationDirectory = organisationDirectory;
         this.session = session;
@@ -136,8 +140,8 @@ public class RouteTableExportQueries {
                 rows.stream().map(BatchRow::ref).collect(Collectors.toSet()));
         Map<String, List<String>> batches = new HashMap<>();
         for (Party party : organisationDirectory.parties(unitOfWork.user().organisation(), PartyScope.NOT_DECLINED)) {
-            unitOfWork
-                    .readDatabaseOf(
+            databases
+                    .readOnly(
                             party.tenant(),
                             () -> query.list(
                                     session,

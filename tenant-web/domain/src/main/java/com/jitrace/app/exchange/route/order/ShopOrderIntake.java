@@ -11,6 +11,7 @@ import com.jitrace.app.exchange.route.SkuBundleComponent;
 import com.jitrace.app.exchange.route.goods.ProductLookup;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.spi.connector.TradeDocument;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class ShopOrderIntake {
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final ProductLookup productLookup;
     private final RouteReceiptService routeReceiptService;
     private final IntegrationRouteRepository integrationRouteRepository;
@@ -38,11 +40,13 @@ public class ShopOrderIntake {
     @Inject
     ShopOrderIntake(
             UnitOfWork unitOfWork,
+            Databases databases,
             ProductLookup productLookup,
             RouteReceiptService routeReceiptService,
             IntegrationRouteRepository integrationRouteRepository,
             ShopOrderRepository shopOrderRepository) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.productLookup = productLookup;
         this.routeReceiptService = routeReceiptService;
         this.integrationRouteRepository = integrationRouteRepository;
@@ -113,7 +117,7 @@ public class ShopOrderIntake {
     /** Keeps the order for the route's next run. It needs no user, because the route's key may have ended. */
     public RouteReceipt queue(
             OrganisationId organisation, IntegrationRoute route, RouteDocument document, TradeDocument.Order order) {
-        return unitOfWork.inDatabaseOf(organisation, () -> {
+        return databases.inTransaction(organisation, () -> {
             integrationRouteRepository.lock(route.id());
             return newer(document, order).orElseGet(() -> routeReceiptService.queue(route, document));
         });

@@ -124,6 +124,6 @@ public class LogisticLabelService {
     }
 
     private <T> T read(Supplier<T> queries) {
-        return unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), queries);
+        return unitOfWork.readOnly(queries);
     }
 }

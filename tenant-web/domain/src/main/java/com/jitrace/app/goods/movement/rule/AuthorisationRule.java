@@ -6,6 +6,7 @@ import com.jitrace.app.goods.movement.StaleRefusalChecker;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.AuthorisationChooser;
 import com.jitrace.app.governance.territory.TerritoryQueries;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -20,6 +21,7 @@ class AuthorisationRule implements MovementRule {
     private final StaleRefusalChecker staleRefusalChecker;
     private final AuthorisationChooser authorisationChooser;
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final TerritoryQueries territoryQueries;
 
     @Inject
@@ -27,8 +29,10 @@ class AuthorisationRule implements MovementRule {
             StaleRefusalChecker staleRefusalChecker,
             AuthorisationChooser authorisationChooser,
             UnitOfWork unitOfWork,
+            Databases databases,
             TerritoryQueries territoryQueries) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.territoryQueries = territoryQueries;
         this.staleRefusalChecker = staleRefusalChecker;
         this.authorisationChooser = authorisationChooser;
@@ -63,8 +67,8 @@ class AuthorisationRule implements MovementRule {
                         .anyMatch(share -> !share.party().id().equals(partner.id()))) {
             return refusal;
         }
-        List<String> territory = unitOfWork
-                .readDatabaseOf(partner.tenant(), () -> territoryQueries.cached(partner.id()))
+        List<String> territory = databases
+                .readOnly(partner.tenant(), () -> territoryQueries.cached(partner.id()))
                 .lasting(unitOfWork.now());
         return new MovementRefusal(
                 refusal.subject(),

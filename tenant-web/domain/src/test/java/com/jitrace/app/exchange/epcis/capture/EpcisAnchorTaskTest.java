@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
@@ -40,6 +41,7 @@ class EpcisAnchorTaskTest {
         runUntilIdle(application.the(CaptureProcessingTask.class));
         runUntilIdle(new EpcisAnchorTask(
                 application.the(UnitOfWork.class),
+                application.the(Databases.class),
                 application.the(CaptureSenderImpersonation.class),
                 new SigningPartyFinder(application.the(OrganisationDirectory.class), new ChainRulesVersion(3)),
                 application.the(Outbox.class),
