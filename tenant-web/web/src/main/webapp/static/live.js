@@ -73,6 +73,7 @@
     const address = app.dataset.here;
     const page = new DOMParser().parseFromString(await text(address), 'text/html');
     if (address !== app.dataset.here) return; // the filters have changed meanwhile
+    if (page.querySelector('[data-reload]')) return location.replace(address);
     app.dataset.stamp = page.querySelector('.app').dataset.stamp ?? '';
     page.querySelectorAll('[data-live]').forEach(part => waiting.set(part.dataset.live, part));
     document.querySelectorAll('[data-kept]').forEach(kept => kept.replaceWith(page.querySelector('[data-kept]').cloneNode(true)));

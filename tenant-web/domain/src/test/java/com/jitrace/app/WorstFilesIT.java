@@ -112,7 +112,7 @@ class WorstFilesIT {
         private static String read(String reader, Path file) throws IOException {
             try (InputStream in = Files.newInputStream(file)) {
                 return switch (reader) {
-                    case "table" -> SALES.read(in.readAllBytes()).rows().size() + " rows";
+                    case "table" -> SALES.read(in.readAllBytes(), "").rows().size() + " rows";
                     case "epcis" -> EpcisDocument.read(in).events().size() + " events";
                     default -> ReencodedPhoto.of(in.readAllBytes()).isPresent() ? "read" : "refused";
                 };

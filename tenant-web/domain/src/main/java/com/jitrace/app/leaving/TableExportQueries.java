@@ -29,6 +29,8 @@ record TableExportQueries(Session session, Databases databases, OrganisationId o
             "signed_batch",
             "commit_key",
             "sealed_content",
+            "sealed_upload",
+            "sealed_preview",
             "source_hash",
             "second_source_hash",
             "source_hashes");

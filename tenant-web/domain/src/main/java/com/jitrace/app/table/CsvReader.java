@@ -9,6 +9,7 @@ import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.commons.csv.CSVFormat;
@@ -21,11 +22,30 @@ final class CsvReader {
     private static final int SAMPLE_CHARACTERS_MAX = 64 << 10;
     private static final Pattern DECLARED = Pattern.compile("(?i)\"?sep=([^\"\r\n])\"?[,;\t]*\\R");
 
+    /** The first bytes of files that are no text table. */
+    private static final List<String> OTHER_FORMATS = List.of(
+            "\u00D0\u00CF\u0011",
+            "%PDF",
+            "<?xml",
+            "<html",
+            "<!DOC",
+            "<table",
+            "<meta",
+            "\u0089PNG",
+            "\u00FF\u00D8",
+            "\u001F\u008B");
+
     private CsvReader() {}
 
-    static SpreadsheetTableLocator read(byte[] bytes, ImportTableLimits kind) throws UnreadableTableException {
+    static SpreadsheetTableLocator read(byte[] bytes, String codePage, ImportTableLimits kind)
+            throws UnreadableTableException {
+        if (OTHER_FORMATS.stream().anyMatch(TextEncoding.head(bytes)::startsWith)) {
+            throw new UnreadableTableException("table.other-format");
+        }
         SpreadsheetTableLocator grid = new SpreadsheetTableLocator(kind, false);
-        Charset charset = TextEncoding.charsetOf(bytes, grid::note);
+        TextEncoding encoding = TextEncoding.of(bytes, codePage, candidate -> bestLikeness(bytes, candidate, kind));
+        encoding.check(bytes).ifPresent(grid::note);
+        Charset charset = encoding.charset();
         try {
             String sample = sample(text(bytes, charset));
             Reader text = text(bytes, charset);
@@ -45,7 +65,12 @@ final class CsvReader {
         return grid;
     }
 
-    /** Without the byte order mark. */
+    private static int bestLikeness(byte[] bytes, Charset charset, ImportTableLimits kind) {
+        String sample = new String(bytes, 0, Math.min(bytes.length, SAMPLE_CHARACTERS_MAX), charset);
+        return Math.max(0, likeness(sample, separator(sample, kind), kind));
+    }
+
+    /** Returns the text without its byte order mark. */
     private static Reader text(byte[] bytes, Charset charset) throws IOException {
         Reader text = new BufferedReader(new InputStreamReader(new ByteArrayInputStream(bytes), charset));
         text.mark(1);

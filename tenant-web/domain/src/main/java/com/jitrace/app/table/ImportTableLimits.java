@@ -40,19 +40,25 @@ public record ImportTableLimits(
                 cell -> false);
     }
 
-    /** Reads CSV, tab-separated text or a workbook (XLSX or XLS), whatever the file is called. Large files need one of the {@link TableMemorySlots}. */
-    public ImportTable read(byte[] bytes) throws UnreadableTableException {
+    /**
+     * Reads CSV, tab-separated text or a workbook (XLSX or XLS), whatever the file is called. Large files need one of the {@link TableMemorySlots}.
+     *
+     * @param codePage the encoding of a text file that is not Unicode, or "" to detect it
+     */
+    public ImportTable read(byte[] bytes, String codePage) throws UnreadableTableException {
         if (bytes.length > bytesMax) {
             throw tooLarge();
         }
-        return ErpDocumentRowFiller.repeat(grid(bytes).table());
+        return ErpDocumentRowFiller.repeat(grid(bytes, codePage).table());
     }
 
-    private SpreadsheetTableLocator grid(byte[] bytes) throws UnreadableTableException {
+    private SpreadsheetTableLocator grid(byte[] bytes, String codePage) throws UnreadableTableException {
         if (XlsWorkbookReader.looksLike(bytes)) {
             return XlsWorkbookReader.read(bytes, this);
         }
-        return XlsxWorkbookReader.looksLike(bytes) ? XlsxWorkbookReader.read(bytes, this) : CsvReader.read(bytes, this);
+        return XlsxWorkbookReader.looksLike(bytes)
+                ? XlsxWorkbookReader.read(bytes, this)
+                : CsvReader.read(bytes, codePage, this);
     }
 
     public UnreadableTableException tooLarge() {

@@ -13,10 +13,12 @@ import java.util.stream.IntStream;
  * A program's {@link ColumnChoices}, which name columns by their headers. A header that the file lacks is passed over, except in a match.
  *
  * @param matched like {@code serial:Label}, a field's id and a header
+ * @param charset the encoding of a file that is not Unicode, or ""
  */
 public record NamedColumnChoices(
-        List<String> matched, List<String> ignored, List<String> accepted, List<String> skipped) {
-    public static final NamedColumnChoices NONE = new NamedColumnChoices(List.of(), List.of(), List.of(), List.of());
+        List<String> matched, List<String> ignored, List<String> accepted, List<String> skipped, String charset) {
+    public static final NamedColumnChoices NONE =
+            new NamedColumnChoices(List.of(), List.of(), List.of(), List.of(), "");
 
     public ColumnChoices in(ImportTable table, List<ImportField> fields) throws UnreadableTableException {
         Map<String, Integer> columns = new HashMap<>();

@@ -1,89 +1,155 @@
 package com.jitrace.app.table;
 
+import com.ibm.icu.text.CharsetDetector;
+import com.ibm.icu.text.CharsetMatch;
 import com.jitrace.app.text.LocalisableMessage;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.function.Consumer;
-import java.util.regex.Matcher;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decodes Unicode, and the two code pages in which spreadsheet programs save CSV in western Europe and in China. A file does not name its code
- * page, and a few names are too little for statistics. So a code page is taken only if the text is well-formed in it, and a note shows a sample.
+ * The encoding in which a text file is read. ICU ranks the code pages for a file that is not Unicode. A few names are too little for its
+ * statistics, so the table then carries a note that the encoding is unsure, unless only one code page gives known headers.
  */
-public final class TextEncoding {
+public record TextEncoding(Charset charset, boolean isSure) {
     private static final Charset WESTERN = Charset.forName("windows-1252");
     private static final Charset CHINESE = Charset.forName("GB18030");
 
-    /** What other code pages, or UTF-8 with a damaged byte, look like when they are read as the western one. */
-    private static final Pattern NOT_WESTERN = Pattern.compile(
-            "[\\P{ASCII}&&\\p{L}]{4}|[ÂÃ][\\xA0-\\xBF]|â€|[ŠšŽžŸƒˆ˜¤¦¨¬¯¸]"
-                    + "|\\p{Ll}[À-ÖØ-Þ‚]|\\p{L}[\\P{ASCII}&&[^\\p{L}’‘´–—·…®™\\xA0\\xAD]]\\p{L}|[£¥]\\p{L}|(?<![A-Za-z\\P{ASCII}])[À-ÿ]{2,3}(?![A-Za-z\\P{ASCII}])");
+    /** The code pages that a person can choose. */
+    public static final List<Charset> CODE_PAGES = Stream.concat(
+                    Stream.of(WESTERN, CHINESE),
+                    Stream.of("Big5", "Shift_JIS", "EUC-KR", "windows-1251", "windows-1250", "x-MacRoman", "IBM850")
+                            .map(Charset::forName))
+            .toList();
 
-    private static final Pattern HAN_WORD = Pattern.compile("\\p{IsHan}{2}|(?<![A-Za-z])\\p{IsHan}(?![A-Za-z])");
-    private static final Pattern SAMPLE = Pattern.compile("\\w{0,20}\\P{ASCII}\\p{L}{0,20}");
+    /** The code pages that ICU tells apart, by its names for them. */
+    private static final Map<String, String> DETECTED = Map.of(
+            "ISO-8859-1", "windows-1252",
+            "windows-1252", "windows-1252",
+            "GB18030", "GB18030",
+            "Big5", "Big5",
+            "Shift_JIS", "Shift_JIS",
+            "EUC-KR", "EUC-KR",
+            "windows-1251", "windows-1251");
+
+    /** Of 100. It says nothing for the western code page, which ICU also scores by the file's ASCII words. */
+    private static final int SURE_CONFIDENCE_MIN = 50;
+
+    private static final String SURE_NOTE = "table.code-page";
+    private static final String UNSURE_NOTE = "table.code-page-unsure";
+    private static final Pattern SAMPLE = Pattern.compile("\\w{0,8}\\P{ASCII}[\\p{L}\\P{ASCII}]{0,20}");
     private static final Pattern LOST_LETTER = Pattern.compile("\uFFFD");
     private static final Pattern LINE_END = Pattern.compile("\r\n?|\n");
 
-    private TextEncoding() {}
+    /**
+     * @param named the code page that a person or program chose, or ""; it does not apply to a file in Unicode
+     * @param headerLikeness how well the file's header fits when it is read in an encoding
+     */
+    static TextEncoding of(byte[] bytes, String named, ToIntFunction<Charset> headerLikeness)
+            throws UnreadableTableException {
+        Optional<Charset> chosen = named.isEmpty() ? Optional.empty() : Optional.of(charsetCalled(named));
+        if (isUnicode(bytes)) {
+            return new TextEncoding(unicodeOf(bytes), true);
+        }
+        return chosen.isPresent() ? new TextEncoding(chosen.get(), true) : detect(bytes, headerLikeness);
+    }
 
-    /** The encoding in which the whole file is well-formed text. */
-    static Charset charsetOf(byte[] bytes, Consumer<LocalisableMessage> notes) throws UnreadableTableException {
-        String head = head(bytes);
-        if (Stream.of(
-                        "\u00D0\u00CF\u0011",
-                        "%PDF",
-                        "<?xml",
-                        "<html",
-                        "<!DOC",
-                        "<table",
-                        "<meta",
-                        "\u0089PNG",
-                        "\u00FF\u00D8",
-                        "\u001F\u008B")
-                .anyMatch(head::startsWith)) {
-            throw new UnreadableTableException("table.other-format");
+    private static Charset charsetCalled(String name) throws UnreadableTableException {
+        try {
+            return Charset.forName(name.strip());
+        } catch (IllegalArgumentException unknown) {
+            throw new UnreadableTableException("table.charset-unknown", name);
         }
+    }
 
-        // one buffer for all attempts; none of these encodings has more characters than bytes
-        CharBuffer text = CharBuffer.allocate(bytes.length);
-        Charset charset = unicodeOf(bytes);
-        if (!decodes(bytes, charset, text)) {
-            charset = codePageOf(bytes, text);
-            SAMPLE.matcher(text)
-                    .results()
-                    .findFirst()
-                    .ifPresent(sample -> notes.accept(LocalisableMessage.of("table.code-page", sample.group())));
-        }
-        if (text.chars().anyMatch(c -> c == 0)) {
-            throw new UnreadableTableException("table.encoding");
-        }
-        Matcher lost = LOST_LETTER.matcher(text);
-        if (lost.find()) {
+    private static TextEncoding detect(byte[] bytes, ToIntFunction<Charset> headerLikeness)
+            throws UnreadableTableException {
+        Map<Charset, Integer> confidences = Stream.of(
+                        new CharsetDetector().setText(bytes).detectAll())
+                .filter(match -> DETECTED.containsKey(match.getName()))
+                .collect(Collectors.toMap(
+                        match -> Charset.forName(DETECTED.get(match.getName())),
+                        CharsetMatch::getConfidence,
+                        Math::max));
+        Map<Charset, Integer> headers = CODE_PAGES.stream()
+                .filter(page -> page.equals(WESTERN) || page.equals(CHINESE) || confidences.containsKey(page))
+                .filter(page -> fits(bytes, page))
+                .collect(Collectors.toMap(page -> page, headerLikeness::applyAsInt));
+        int bestHeader = headers.values().stream()
+                .max(Comparator.naturalOrder())
+                .orElseThrow(() -> new UnreadableTableException("table.encoding"));
+        List<Charset> ranked = CODE_PAGES.stream()
+                .filter(page -> headers.getOrDefault(page, -1) == bestHeader)
+                .sorted(Comparator.comparingInt(page -> -confidences.getOrDefault(page, 0)))
+                .toList();
+        Charset best = ranked.getFirst();
+        return new TextEncoding(
+                best,
+                ranked.size() == 1
+                        || (!best.equals(WESTERN) && confidences.getOrDefault(best, 0) >= SURE_CONFIDENCE_MIN));
+    }
+
+    /** Refuses a file that is not whole text in this encoding. Returns the note that names a code page, with a sample. */
+    Optional<LocalisableMessage> check(byte[] bytes) throws UnreadableTableException {
+        CharBuffer text = decode(bytes, charset)
+                .filter(decoded -> decoded.chars().noneMatch(c -> c == 0))
+                .orElseThrow(() -> new UnreadableTableException("table.encoding"));
+        Optional<MatchResult> lost = LOST_LETTER.matcher(text).results().findFirst();
+        if (lost.isPresent()) {
             throw new UnreadableTableException(
                     "table.lost-letters",
-                    LINE_END.matcher(text).region(0, lost.start()).results().count() + 1);
+                    LINE_END.matcher(text)
+                                    .region(0, lost.get().start())
+                                    .results()
+                                    .count()
+                            + 1);
         }
-        return charset;
+        return charset.equals(unicodeOf(bytes))
+                ? Optional.empty()
+                : SAMPLE.matcher(text)
+                        .results()
+                        .findFirst()
+                        .map(sample -> LocalisableMessage.of(
+                                isSure ? SURE_NOTE : UNSURE_NOTE, sample.group(), charset.name()));
     }
 
-    /** Leaves the text in the buffer. */
-    private static Charset codePageOf(byte[] bytes, CharBuffer text) throws UnreadableTableException {
-        if (!head(bytes).startsWith("\u00EF\u00BB\u00BF")) {
-            if (decodes(bytes, CHINESE, text) && HAN_WORD.matcher(text).find() && hasCommonHan(bytes)) {
-                return CHINESE;
-            }
-            if (decodes(bytes, WESTERN, text) && !NOT_WESTERN.matcher(text).find()) {
-                return WESTERN;
-            }
-        }
-        throw new UnreadableTableException("table.encoding");
+    /** The name of the code page in which the table was read; empty for Unicode and workbooks. */
+    public static Optional<String> codePageOf(ImportTable table) {
+        return table.notes().stream()
+                .filter(note -> List.of(SURE_NOTE, UNSURE_NOTE).contains(note.key()))
+                .flatMap(note -> note.arguments().stream().skip(1))
+                .findFirst();
     }
 
-    /** UTF-16 if the first bytes show it, else UTF-8. */
+    /** For a table that nobody looks at before it is recorded. */
+    public static void refuseIfUnsure(ImportTable table) throws UnreadableTableException {
+        for (LocalisableMessage note : table.notes()) {
+            if (note.key().equals(UNSURE_NOTE)) {
+                throw new UnreadableTableException(
+                        "table.encoding-unclear", note.arguments().toArray());
+            }
+        }
+    }
+
+    /** Whether the file is well-formed UTF-8 or UTF-16, or claims by its byte order mark to be. */
+    public static boolean isUnicode(byte[] bytes) {
+        return head(bytes).startsWith("\u00EF\u00BB\u00BF")
+                || !unicodeOf(bytes).equals(StandardCharsets.UTF_8)
+                || fits(bytes, StandardCharsets.UTF_8);
+    }
+
+    /** Returns UTF-16 if the first bytes show it, and otherwise UTF-8. */
     public static Charset unicodeOf(byte[] bytes) {
         String head = head(bytes);
         return head.matches("(?s)(\\xFF\\xFE|.\\x00.\\x00).*")
@@ -91,31 +157,20 @@ public final class TextEncoding {
                 : head.matches("(?s)(\\xFE\\xFF|\\x00.\\x00).*") ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_8;
     }
 
-    private static String head(byte[] bytes) {
+    /** The first bytes of a file, one character for each. */
+    static String head(byte[] bytes) {
         return new String(bytes, 0, Math.min(bytes.length, 8), StandardCharsets.ISO_8859_1);
     }
 
-    /** Whether most characters are punctuation or among the 3,755 common ones of GB 2312, and not only in the rows that Korean uses. */
-    private static boolean hasCommonHan(byte[] bytes) {
-        int all = 0;
-        int common = 0;
-        boolean beyondKorean = false;
-        for (int at = 0; at + 1 < bytes.length; at += bytes[at] < 0 ? 2 : 1) {
-            int lead = bytes[at] & 0xFF;
-            all += lead >> 7;
-            beyondKorean |= lead > 0xC8;
-            if (((lead >= 0xB0 && lead <= 0xD7) || (lead >= 0xA1 && lead <= 0xA3)) && (bytes[at + 1] & 0xFF) > 0xA0) {
-                common++;
-            }
-        }
-        return common * 3 >= all * 2 && (beyondKorean || all < 8);
+    public static boolean fits(byte[] bytes, Charset charset) {
+        return decode(bytes, charset).isPresent();
     }
 
-    private static boolean decodes(byte[] bytes, Charset charset, CharBuffer into) {
-        boolean whole = charset.newDecoder()
-                .decode(ByteBuffer.wrap(bytes), into.clear(), true)
-                .isUnderflow();
-        into.flip();
-        return whole;
+    private static Optional<CharBuffer> decode(byte[] bytes, Charset charset) {
+        try {
+            return Optional.of(charset.newDecoder().decode(ByteBuffer.wrap(bytes)));
+        } catch (CharacterCodingException malformed) {
+            return Optional.empty();
+        }
     }
 }

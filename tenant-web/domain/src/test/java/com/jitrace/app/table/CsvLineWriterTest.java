@@ -40,7 +40,8 @@ class CsvLineWriterTest {
         for (String text : texts().map(inner -> "x" + inner + "x").toList()) {
             String file = CsvLineWriter.of(List.of("code", "words")) + CsvLineWriter.of(List.of("K1", text));
 
-            assertThat(KIND.read(file.getBytes(StandardCharsets.UTF_8)).rows()).containsExactly(List.of("K1", text));
+            assertThat(KIND.read(file.getBytes(StandardCharsets.UTF_8), "").rows())
+                    .containsExactly(List.of("K1", text));
         }
     }
 

@@ -21,7 +21,7 @@ class ErpDocumentRowFillerTest {
             code,despatch,order A,D1,P1 B,,                            | B,,
             """)
     void aRowGetsTheHeadOfItsDocumentOnlyInAListOfDocuments(String lines, String last) throws UnreadableTableException {
-        ImportTable table = KIND.read(lines.replace(' ', '\n').getBytes(StandardCharsets.UTF_8));
+        ImportTable table = KIND.read(lines.replace(' ', '\n').getBytes(StandardCharsets.UTF_8), "");
 
         assertThat(String.join(",", table.rows().getLast())).isEqualTo(last);
     }

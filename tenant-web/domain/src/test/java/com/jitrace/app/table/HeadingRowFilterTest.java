@@ -19,7 +19,7 @@ class HeadingRowFilterTest {
                     ImportField.of("lot", ColumnHeaderDictionary.LOT)));
 
     private static ImportTable read(String... lines) throws UnreadableTableException {
-        return HeadingRowFilter.apply(KIND.read(String.join("\n", lines).getBytes(StandardCharsets.UTF_8)));
+        return HeadingRowFilter.apply(KIND.read(String.join("\n", lines).getBytes(StandardCharsets.UTF_8), ""));
     }
 
     @ParameterizedTest

@@ -41,7 +41,8 @@ class ImportTableLimitsTest {
                             String text = (head + "code~name~\nK1~" + name + "~\n\nK2~\"a,b;c\"~" + foot)
                                     .replace("~", separator)
                                     .replace("\n", end);
-                            ImportTable table = KIND.read(text.getBytes(Charset.forName(saved.split(":")[0])));
+                            ImportTable table =
+                                    KIND.read(text.getBytes(Charset.forName(saved.split(":")[0])), saved.split(":")[0]);
                             assertThat(table.rows())
                                     .as(text)
                                     .containsExactly(List.of("K1", name, ""), List.of("K2", "a,b;c", ""));
@@ -52,20 +53,6 @@ class ImportTableLimitsTest {
                 }
             }
         }
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "windows-1251,Москва",
-        "windows-1250,Wrocław",
-        "x-MacRoman,München",
-        "Shift_JIS,東京の酒",
-        "IBM850,Köln",
-        "UTF-32,Köln"
-    })
-    void otherCodePagesAreRefused(String charset, String name) {
-        assertThatThrownBy(() -> KIND.read(("code,name\nK1," + name).getBytes(Charset.forName(charset))))
-                .hasMessageContaining("table.encoding");
     }
 
     @ParameterizedTest
@@ -83,7 +70,7 @@ class ImportTableLimitsTest {
                 "[Red]#,##0|1200|1200"
             })
     void theVisibleSheetWithTheTableIsReadWithItsFormats(String format, String number, String shown) throws Exception {
-        ImportTable table = KIND.read(workbook(format, "<c s='1'><v>" + number + "</v></c>"));
+        ImportTable table = KIND.read(workbook(format, "<c s='1'><v>" + number + "</v></c>"), "");
         assertThat(table.rows()).containsExactly(List.of("K1", shown));
         assertThat(table.line(1)).isEqualTo(7);
         assertThat(table.notes()).containsExactly(LocalisableMessage.of("table.sheet", "Parts"));
@@ -104,7 +91,7 @@ class ImportTableLimitsTest {
                 "<c t='inlineStr'><is> <r><t>東</t></r> <r><t><![CDATA[京]]></t></r><rPh><t>x</t></rPh></is></c>|東京"
             })
     void eachKindOfCellGivesItsValue(String cell, String shown) throws UnreadableTableException {
-        assertThat(KIND.read(workbook("", cell)).rows()).containsExactly(List.of("K1", shown));
+        assertThat(KIND.read(workbook("", cell), "").rows()).containsExactly(List.of("K1", shown));
     }
 
     /** Each of these would make the library ask for gigabytes. */
@@ -117,7 +104,7 @@ class ImportTableLimitsTest {
                 "<c/>".repeat(20_000),
                 "<c r='XFD7'/></row>" + "<row/>".repeat(100_000) + "<row>",
                 "<c s='" + "0".repeat(2_000_000) + "'/>")) {
-            assertThatThrownBy(() -> KIND.read(workbook("", cell))).hasMessageContaining("table.workbook");
+            assertThatThrownBy(() -> KIND.read(workbook("", cell), "")).hasMessageContaining("table.workbook");
         }
     }
 
@@ -128,7 +115,7 @@ class ImportTableLimitsTest {
         "3.95060005351237E+17,3.95060005351237E+17"
     })
     void scientificNotationIsWrittenOutOnlyIfNoDigitIsLost(String cell, String read) throws UnreadableTableException {
-        assertThat(KIND.read(("code,name\nK1," + cell).getBytes(StandardCharsets.UTF_8))
+        assertThat(KIND.read(("code,name\nK1," + cell).getBytes(StandardCharsets.UTF_8), "")
                         .cells(1))
                 .containsExactly(read);
     }
@@ -145,14 +132,14 @@ class ImportTableLimitsTest {
                         "K1,\"a\n" + "K2,b\n".repeat(300_000),
                         "table.quote [2]")
                 .forEach((row, cause) -> assertThatThrownBy(
-                                () -> large.read(("code,name\n" + row).getBytes(StandardCharsets.UTF_8)))
+                                () -> large.read(("code,name\n" + row).getBytes(StandardCharsets.UTF_8), ""))
                         .hasMessage(cause));
     }
 
     @Test
     void aRowWithManyTextsKeepsEachInItsColumn() throws UnreadableTableException {
         ImportTable table =
-                KIND.read("code,name,a,b,c,d,\nK1,酒,,xy,1,2\nK2,酒,z,xy,1,,".getBytes(StandardCharsets.UTF_8));
+                KIND.read("code,name,a,b,c,d,\nK1,酒,,xy,1,2\nK2,酒,z,xy,1,,".getBytes(StandardCharsets.UTF_8), "");
 
         assertThat(table.rows())
                 .containsExactly(
@@ -162,14 +149,15 @@ class ImportTableLimitsTest {
 
     @Test
     void aZipFileWithoutSheetsHasAnotherFormat() {
-        assertThatThrownBy(() -> KIND.read(SomeWorkbooks.of(Map.of("content.xml", "<document-content/>"))))
+        assertThatThrownBy(() -> KIND.read(SomeWorkbooks.of(Map.of("content.xml", "<document-content/>")), ""))
                 .hasMessageContaining("table.other-format");
     }
 
     @Test
     void theErrorOfAFormulaIsNoValue() {
         assertThat(SomeWorkbooks.faultsIn(
-                        Assertions.assertDoesNotThrow(() -> KIND.read(workbook("", "<c t='e'><v>#N/A</v></c>"))), 1))
+                        Assertions.assertDoesNotThrow(() -> KIND.read(workbook("", "<c t='e'><v>#N/A</v></c>"), "")),
+                        1))
                 .isEqualTo("table.error-cell [7, name, #N/A]");
     }
 
@@ -186,7 +174,7 @@ class ImportTableLimitsTest {
                         chance.nextBoolean() ? (byte) chance.nextInt() : file[chance.nextInt(file.length)];
             }
             try {
-                ImportTable table = KIND.read(file);
+                ImportTable table = KIND.read(file, "");
                 assertThat(ImportTable.parse(table.text())).isEqualTo(table);
             } catch (UnreadableTableException e) {
                 assertThat(e.fault().in(Texts.in(Language.ENGLISH)))

@@ -34,9 +34,10 @@ class NonDataRowDetectorTest {
             Note: new,Hamburg,1      | true
             """)
     void aRowAmongTheDataIsKeptUnlessItBelongsToTheReport(String row, boolean kept) throws UnreadableTableException {
-        ImportTable table =
-                KIND.read(("Shops in May,,\nname,city,staff\nA,Bonn,1\n" + row + "\nB,Köln,1\nTotal,,2\nChecked: Li,,")
-                        .getBytes(StandardCharsets.UTF_8));
+        ImportTable table = KIND.read(
+                ("Shops in May,,\nname,city,staff\nA,Bonn,1\n" + row + "\nB,Köln,1\nTotal,,2\nChecked: Li,,")
+                        .getBytes(StandardCharsets.UTF_8),
+                "");
 
         assertThat(table.lines()).isEqualTo(kept ? List.of(3, 4, 5) : List.of(3, 5));
     }
@@ -44,7 +45,7 @@ class NonDataRowDetectorTest {
     @ParameterizedTest
     @ValueSource(strings = {"----,----,-----", "-,,-"})
     void aLineBelowTheHeaderIsLeftOut(String line) throws UnreadableTableException {
-        ImportTable table = KIND.read(("name,city,staff\n" + line + "\nA,Bonn,1").getBytes(StandardCharsets.UTF_8));
+        ImportTable table = KIND.read(("name,city,staff\n" + line + "\nA,Bonn,1").getBytes(StandardCharsets.UTF_8), "");
 
         assertThat(table.lines()).containsExactly(3);
     }

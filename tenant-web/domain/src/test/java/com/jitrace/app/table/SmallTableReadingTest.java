@@ -26,12 +26,12 @@ class SmallTableReadingTest {
                 List.of(workbook("x".repeat(2_000), 500, ""), workbook("Tea", 500, "<a/>".repeat(2_500)))) {
             assertThat(workbook).hasSizeLessThan(SmallTableReading.FILE_BYTES_MAX);
             assertThat(attempt(workbook)).isEmpty();
-            assertThat(LIMITS.read(workbook).rows()).hasSize(500);
+            assertThat(LIMITS.read(workbook, "").rows()).hasSize(500);
         }
     }
 
     private static Optional<ImportTable> attempt(byte[] file) throws UnreadableTableException {
-        return SmallTableReading.attempt(() -> LIMITS.read(file));
+        return SmallTableReading.attempt(() -> LIMITS.read(file, ""));
     }
 
     private static byte[] workbook(String sharedText, int rows, String afterEachRow) {

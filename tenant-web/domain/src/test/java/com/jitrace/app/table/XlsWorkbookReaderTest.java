@@ -67,7 +67,7 @@ class XlsWorkbookReaderTest {
 
     @Test
     void itIsReadLikeANewerOne() throws IOException, UnreadableTableException {
-        ImportTable table = KIND.read(workbook());
+        ImportTable table = KIND.read(workbook(), "");
 
         assertThat(table.rows())
                 .containsExactly(
@@ -88,7 +88,7 @@ class XlsWorkbookReaderTest {
                     .forEach(number -> workbook.getInternalWorkbook().addSSTString(new UnicodeString("T" + number)));
             workbook.write(file);
         }
-        assertThatThrownBy(() -> KIND.read(file.toByteArray())).hasMessageContaining("table.binary-too-large");
+        assertThatThrownBy(() -> KIND.read(file.toByteArray(), "")).hasMessageContaining("table.binary-too-large");
     }
 
     @Test
@@ -100,7 +100,7 @@ class XlsWorkbookReaderTest {
             byte[] damaged = whole.clone();
             random.ints(3, 8, whole.length).forEach(at -> damaged[at] = (byte) random.nextInt());
             try {
-                outcomes.add(KIND.read(damaged).text().isEmpty() ? "nothing" : "read");
+                outcomes.add(KIND.read(damaged, "").text().isEmpty() ? "nothing" : "read");
             } catch (UnreadableTableException refused) {
                 outcomes.add(refused.fault().code());
             }
@@ -121,13 +121,13 @@ class XlsWorkbookReaderTest {
             sheet.getRow(1).getCell(0).getCellStyle().setDataFormat(format);
             workbook.write(file);
         }
-        assertThat(KIND.read(file.toByteArray()).rows()).containsExactly(List.of(day));
+        assertThat(KIND.read(file.toByteArray(), "").rows()).containsExactly(List.of(day));
     }
 
     @Test
     void cellsArePlacedByTheirRowAndColumnInWhateverOrderTheyAreStored() throws IOException, UnreadableTableException {
-        ImportTable table = KIND.read(withNumbersLast(workbook()));
-        assertThat(table.rows()).hasSize(3).isEqualTo(KIND.read(workbook()).rows());
+        ImportTable table = KIND.read(withNumbersLast(workbook()), "");
+        assertThat(table.rows()).hasSize(3).isEqualTo(KIND.read(workbook(), "").rows());
         assertThat(table.notes()).contains(LocalisableMessage.of("table.hidden", 1));
     }
 
@@ -144,7 +144,7 @@ class XlsWorkbookReaderTest {
             }
             workbook.write(file);
         }
-        assertThatThrownBy(() -> KIND.read(withNumbersLast(file.toByteArray())))
+        assertThatThrownBy(() -> KIND.read(withNumbersLast(file.toByteArray()), ""))
                 .hasMessageContaining("table.binary-unordered");
     }
 

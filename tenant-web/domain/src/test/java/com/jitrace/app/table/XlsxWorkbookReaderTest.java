@@ -25,10 +25,12 @@ class XlsxWorkbookReaderTest {
 
     @Test
     void hiddenRowsAreLeftOutWithANote() throws UnreadableTableException {
-        ImportTable table = KIND.read(workbook(
-                row("", "K1") + row("hidden='1'", "K2") + row("hidden='true'", "K3") + row("hidden='0'", "K4"),
-                "",
-                ""));
+        ImportTable table = KIND.read(
+                workbook(
+                        row("", "K1") + row("hidden='1'", "K2") + row("hidden='true'", "K3") + row("hidden='0'", "K4"),
+                        "",
+                        ""),
+                "");
 
         assertThat(table.rows()).map(List::getFirst).containsExactly("K1", "K4");
         assertThat(table.lines()).containsExactly(2, 5);
@@ -46,7 +48,7 @@ class XlsxWorkbookReaderTest {
         String merged =
                 "<mergeCells><mergeCell ref='B2:B4'/><mergeCell ref='A6:A7'/><mergeCell ref='B6:B7'/></mergeCells>";
 
-        assertThat(KIND.read(workbook(rows, merged, "")).rows())
+        assertThat(KIND.read(workbook(rows, merged, ""), "").rows())
                 .containsExactly(List.of("K2", "L1"), List.of("K3", "L1"), List.of("K4", ""), List.of("K5", "L2"));
     }
 
@@ -57,7 +59,7 @@ class XlsxWorkbookReaderTest {
                 "<c><f>1+1</f><v/></c>",
                 "<c t='str'><f>A1</f></c>",
                 "<c><f>1+1</f><v>0</v></c>")) {
-            ImportTable table = KIND.read(workbook("<row>" + text("K1") + cell + "</row>", "", COMPUTE));
+            ImportTable table = KIND.read(workbook("<row>" + text("K1") + cell + "</row>", "", COMPUTE), "");
 
             assertThat(SomeWorkbooks.faultsIn(table, 0)).isEmpty();
             assertThat(SomeWorkbooks.faultsIn(table, 1)).as(cell).contains("table.not-computed [2, lot");
@@ -87,7 +89,7 @@ class XlsxWorkbookReaderTest {
                 "xl/worksheets/sheet1.xml",
                 "<worksheet><sheetData>%s<row>%s<c s='1'><v>%s</v></c></row></sheetData></worksheet>"
                         .formatted(HEADER, text("K1"), stored)));
-        assertThat(KIND.read(workbook).rows()).containsExactly(List.of("K1", shown));
+        assertThat(KIND.read(workbook, "").rows()).containsExactly(List.of("K1", shown));
     }
 
     @Test
@@ -105,7 +107,7 @@ class XlsxWorkbookReaderTest {
         ByteBuffer file = ByteBuffer.wrap(workbook(row("", "K1", "L1"), "", "")).order(ByteOrder.LITTLE_ENDIAN);
         places(file, 0x08074b50).forEach(descriptor -> file.putInt(descriptor + 12, 0));
 
-        assertThat(KIND.read(file.array()).rows()).containsExactly(List.of("K1", "L1"));
+        assertThat(KIND.read(file.array(), "").rows()).containsExactly(List.of("K1", "L1"));
     }
 
     @Test
@@ -113,7 +115,7 @@ class XlsxWorkbookReaderTest {
         ByteBuffer file = ByteBuffer.wrap(workbook(row("", "K1", "L1"), "", "")).order(ByteOrder.LITTLE_ENDIAN);
         file.putInt(places(file, 0x02014b50).getLast() + 16, 1);
 
-        assertThatThrownBy(() -> KIND.read(file.array())).hasMessageStartingWith("table.workbook");
+        assertThatThrownBy(() -> KIND.read(file.array(), "")).hasMessageStartingWith("table.workbook");
     }
 
     private static List<Integer> places(ByteBuffer zip, int signature) {
@@ -126,7 +128,7 @@ class XlsxWorkbookReaderTest {
     }
 
     private static String lot(String cell, String calculation) throws UnreadableTableException {
-        return KIND.read(workbook("<row>" + text("K1") + cell + "</row>", "", calculation))
+        return KIND.read(workbook("<row>" + text("K1") + cell + "</row>", "", calculation), "")
                 .rows()
                 .getFirst()
                 .get(1);

@@ -28,8 +28,6 @@ class GlossaryTest {
             "movements.how",
             "passports.no-json",
             "pharma.national-number",
-            "table.code-page",
-            "table.encoding",
             "table.field.code");
 
     @Test

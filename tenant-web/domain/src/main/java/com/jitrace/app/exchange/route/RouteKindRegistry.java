@@ -37,7 +37,8 @@ public class RouteKindRegistry {
                 IntegrationRouteField.choice("act", ImportableMovementKind.allWritten()),
                 ON_FAULT,
                 IntegrationRouteField.optional("ignore", Input.LINE),
-                IntegrationRouteField.optional("step", Input.LINE));
+                IntegrationRouteField.optional("step", Input.LINE),
+                IntegrationRouteField.optional("charset", Input.LINE));
         addOwn(
                 "tables-out",
                 Work.TABLES_OUT,

@@ -97,7 +97,7 @@ public class SerialImporter implements Importer {
     @Override
     public ImportTable read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
         return HeadingRowFilter.apply(
-                ImportTableLimits.of(SerialAdoptionService.SERIALS_MAX, FIELDS).read(bytes));
+                ImportTableLimits.of(SerialAdoptionService.SERIALS_MAX, FIELDS).read(bytes, options.charset()));
     }
 
     @Override

@@ -64,8 +64,8 @@ final class CatalogueFile {
     }
 
     /** @param prefixes the brand's GS1 company prefixes */
-    static ImportTable table(byte[] bytes, String prefixes) throws UnreadableTableException {
-        return ShopExportReader.read(bytes, KIND, prefixes);
+    static ImportTable table(byte[] bytes, String codePage, String prefixes) throws UnreadableTableException {
+        return ShopExportReader.read(bytes, codePage, KIND, prefixes);
     }
 
     /** Each header in the form of an attribute is a field too, so that a mistyped one is a fault. */

@@ -49,7 +49,7 @@ public class CatalogueImporter implements Importer {
 
     @Override
     public ImportTable read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
-        return CatalogueFile.table(bytes, productValidator.prefixes());
+        return CatalogueFile.table(bytes, options.charset(), productValidator.prefixes());
     }
 
     @Override

@@ -72,21 +72,23 @@ final class ShopExportReader {
     }
 
     /** Any other table stays as it is. An export may be larger than other catalogues, because it has HTML and a row for each picture. */
-    static ImportTable read(byte[] bytes, ImportTableLimits kind, String prefixes) throws UnreadableTableException {
+    static ImportTable read(byte[] bytes, String codePage, ImportTableLimits kind, String prefixes)
+            throws UnreadableTableException {
         try {
-            ImportTable table = kind.read(bytes);
+            ImportTable table = kind.read(bytes, codePage);
             return asCatalogue(table, prefixes).orElse(table);
         } catch (UnreadableTableException refusal) {
             if (!FAULTS_OF_SIZE.contains(refusal.fault().code())) {
                 throw refusal;
             }
-            return readLarge(bytes, kind, prefixes)
+            return readLarge(bytes, codePage, kind, prefixes)
                     .filter(table -> table.rows().size() <= kind.rowsMax())
                     .orElseThrow(() -> refusal);
         }
     }
 
-    private static Optional<ImportTable> readLarge(byte[] bytes, ImportTableLimits kind, String prefixes) {
+    private static Optional<ImportTable> readLarge(
+            byte[] bytes, String codePage, ImportTableLimits kind, String prefixes) {
         try {
             return asCatalogue(
                     new ImportTableLimits(
@@ -95,7 +97,7 @@ final class ShopExportReader {
                                     kind.columnsMax(),
                                     kind.isColumn(),
                                     kind.isKey())
-                            .read(bytes),
+                            .read(bytes, codePage),
                     prefixes);
         } catch (UnreadableTableException noExportEither) {
             return Optional.empty();

@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.importing.FileImportService;
+import com.jitrace.app.organisation.importing.FileUploadService;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportResult;
@@ -32,27 +33,30 @@ public class MovementImportService {
 
     private final UnitOfWork unitOfWork;
     private final FileImportService fileImportService;
+    private final FileUploadService fileUploadService;
     private final SecurityLog log;
 
     @Inject
-    MovementImportService(UnitOfWork unitOfWork, FileImportService fileImportService, SecurityLog log) {
+    MovementImportService(
+            UnitOfWork unitOfWork,
+            FileImportService fileImportService,
+            FileUploadService fileUploadService,
+            SecurityLog log) {
         this.unitOfWork = unitOfWork;
         this.fileImportService = fileImportService;
+        this.fileUploadService = fileUploadService;
         this.log = log;
     }
 
     /** @param zone of the times that name none */
     public ImportResult read(String act, byte[] bytes, ZoneId zone) {
-        return read(
-                MovementImporter.options(act, Optional.of(zone)),
-                bytes,
-                new NamedColumnChoices(List.of(), List.of(), List.of(), List.of()));
+        return read(MovementImporter.options(act, Optional.of(zone)), bytes, NamedColumnChoices.NONE);
     }
 
     public ImportResult read(ImportOptions options, byte[] bytes, NamedColumnChoices choices) {
         try {
             return fileImportService.look(
-                    fileImportService.upload(MovementImporter.KIND, bytes, options, choices),
+                    fileUploadService.upload(MovementImporter.KIND, bytes, options, choices),
                     ImportFileCheck.Window.NONE);
         } catch (UnreadableTableException e) {
             return new ImportResult.Refused(e.fault());

@@ -148,7 +148,7 @@ public class MovementImporter implements Importer {
         if (!allows(options)) {
             throw new UnreadableTableException("movements.no-act");
         }
-        ImportTable sheet = MovementColumns.KIND.read(bytes);
+        ImportTable sheet = MovementColumns.KIND.read(bytes, options.charset());
         ImportTable table = act(options) == ImportableMovementKind.STEP
                 ? HeadingRowFilter.apply(MeasurementUnitsRow.intoHeader(sheet))
                 : sheet;

@@ -50,7 +50,7 @@ public class LotImporter implements Importer {
 
     @Override
     public ImportTable read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
-        return ImportTableLimits.of(ROWS_MAX, fields()).read(bytes);
+        return ImportTableLimits.of(ROWS_MAX, fields()).read(bytes, options.charset());
     }
 
     @Override

@@ -90,7 +90,7 @@ public class PackingLineImporter implements Importer {
 
     @Override
     public ImportTable read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
-        return ImportTableLimits.of(ROWS_MAX, PackingLineFile.FIELDS).read(bytes);
+        return ImportTableLimits.of(ROWS_MAX, PackingLineFile.FIELDS).read(bytes, options.charset());
     }
 
     @Override

@@ -101,7 +101,7 @@ public class CodeOrderImporter implements Importer {
 
     @Override
     public ImportTable read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
-        return ImportTableLimits.of(ROWS_MAX, FIELDS).read(bytes);
+        return ImportTableLimits.of(ROWS_MAX, FIELDS).read(bytes, options.charset());
     }
 
     /** A lot is printed on labels; codes alone have none. */

@@ -86,7 +86,7 @@ public class PartnerImporter implements Importer {
 
     @Override
     public ImportTable read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
-        return ImportTableLimits.of(ROWS_MAX, PartnerFileRow.OF_BRAND).read(bytes);
+        return ImportTableLimits.of(ROWS_MAX, PartnerFileRow.OF_BRAND).read(bytes, options.charset());
     }
 
     @Override

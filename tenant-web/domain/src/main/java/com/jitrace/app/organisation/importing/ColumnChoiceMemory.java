@@ -3,22 +3,27 @@ package com.jitrace.app.organisation.importing;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.ImportTable;
+import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.NamedColumnChoices;
+import com.jitrace.app.table.TextEncoding;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Remembers an organisation's choice of columns for its next file of the same kind with the same header. */
+/** Remembers an organisation's choice of columns and encoding for its next file of the same kind with the same header. */
 @ApplicationScoped
 class ColumnChoiceMemory {
     /** A table that has just been read, and what is decided about its columns. */
     record ChosenTable(ImportTable table, ColumnChoices choices) {}
+
+    private static final int FIRST_LINE_BYTES_MAX = 4_096;
 
     private final UnitOfWork unitOfWork;
     private final ColumnChoiceRepository columnChoiceRepository;
@@ -29,14 +34,42 @@ class ColumnChoiceMemory {
         this.columnChoiceRepository = columnChoiceRepository;
     }
 
+    /** Adds the code page that was chosen for an earlier file which began with the same line, unless the options name one. */
+    ImportOptions withCharset(Importer importer, ImportOptions options, byte[] file) {
+        if (!options.charset().isEmpty() || file.length > ImportTableLimits.BYTES_MAX) {
+            return options;
+        }
+        return unitOfWork
+                .readOnly(() -> columnChoiceRepository.findCharset(firstLine(importer, file)))
+                .filter(charset -> TextEncoding.fits(file, Charset.forName(charset)))
+                .map(charset -> options.with(ImportOptions.CHARSET, charset))
+                .orElse(options);
+    }
+
+    void rememberCharset(Importer importer, byte[] file, Charset charset) {
+        unitOfWork.inTransaction(() -> {
+            columnChoiceRepository.storeCharset(firstLine(importer, file), charset.name(), unitOfWork.now());
+            return charset;
+        });
+    }
+
+    /** The key is made of bytes, because the header's words depend on the encoding. */
+    private static String firstLine(Importer importer, byte[] file) {
+        String start = new String(file, 0, Math.min(file.length, FIRST_LINE_BYTES_MAX), StandardCharsets.ISO_8859_1);
+        String key =
+                "charset\n" + importer.kind() + "\n" + start.lines().findFirst().orElse("");
+        return Hash.over(key.getBytes(StandardCharsets.UTF_8)).hex();
+    }
+
     ChosenTable forPerson(Importer importer, ImportOptions options, ImportTable table) {
         ColumnChoices earlier = find(importer, options, table).remembered();
         return new ChosenTable(noted(table, earlier), earlier);
     }
 
-    /** Nobody reads a program's preview, so no column is left out for it because a person once did that. */
+    /** Nobody reads a program's preview, so no column is left out for it because a person once did that, and no encoding is guessed. */
     ChosenTable forProgram(Importer importer, ImportOptions options, ImportTable table, NamedColumnChoices named)
             throws UnreadableTableException {
+        TextEncoding.refuseIfUnsure(table);
         ColumnChoices earlier = find(importer, options, table).matches().remembered();
         ColumnChoices own = named.equals(NamedColumnChoices.NONE)
                 ? ColumnChoices.NONE

@@ -5,6 +5,7 @@ import com.jitrace.app.table.ColumnChoices;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Optional;
 import org.hibernate.Session;
 
 /** The choices of columns for recorded files, in the open database of their organisation. */
@@ -23,6 +24,21 @@ public class ColumnChoiceRepository {
                 .findFirst()
                 .map(ColumnChoices::parse)
                 .orElse(ColumnChoices.NONE);
+    }
+
+    Optional<String> findCharset(String layout) {
+        return Sql.of("SELECT charset_name FROM file_layout WHERE layout = ? AND charset_name <> ''", layout)
+                .texts(session)
+                .stream()
+                .findFirst();
+    }
+
+    void storeCharset(String layout, String charset, long now) {
+        Sql.of(
+                        "INSERT INTO file_layout (layout, columns_chosen, charset_name, used_at) VALUES (?)"
+                                + " ON DUPLICATE KEY UPDATE charset_name = VALUES(charset_name), used_at = VALUES(used_at)",
+                        List.of(layout, "", charset, now))
+                .execute(session);
     }
 
     void store(String layout, ColumnChoices choices, long now) {

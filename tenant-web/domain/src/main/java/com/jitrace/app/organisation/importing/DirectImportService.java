@@ -80,7 +80,10 @@ public class DirectImportService {
             FileRequest request, byte[] bytes, ImportFileCheck.Window window, ImportMemorySlot slot)
             throws UnreadableTableException {
         Importer importer = importerRegistry.of(request.kind());
-        ImportTable table = slot.read(importer, bytes, request.options());
+        ImportTable table = slot.read(
+                importer,
+                bytes,
+                columnChoiceMemory.withCharset(importer, request.options().withCharsetOf(request.choices()), bytes));
         if (table.rows().isEmpty() && !importer.mayBeEmpty()) {
             throw new UnreadableTableException("table.empty");
         }

@@ -17,7 +17,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -34,10 +33,27 @@ class FileImportRepository {
     /** Bytes are sent in hex, which doubles them. */
     private static final int SEALED_BYTES_PER_STATEMENT_MAX = 4 << 20;
 
-    private static final String SECRET_KIND = "uploaded file";
+    /** The parts of a file that are stored encrypted, because they can have hidden codes. */
+    enum Sealed {
+        TABLE("sealed_content", "uploaded file"),
+        /** The bytes as they were uploaded, while a job has to read them or a person can choose their encoding. */
+        UPLOAD("sealed_upload", "bytes of an uploaded file"),
+        /** The result of a large file's last check. */
+        PREVIEW("sealed_preview", "preview of an uploaded file");
+
+        private final String column;
+        private final String secretKind;
+
+        Sealed(String column, String secretKind) {
+            this.column = column;
+            this.secretKind = secretKind;
+        }
+    }
 
     /** A table as it is stored. */
-    record Content(String text, boolean isSecret) {}
+    record Content(String text, boolean isSecret) {
+        static final Content NONE = new Content("", false);
+    }
 
     private final Session session;
     private final Databases databases;
@@ -110,16 +126,11 @@ class FileImportRepository {
     }
 
     ImportTable table(String id) {
-        String text = Sql.of("SELECT content, sealed_content FROM file_import WHERE id = ?", id)
-                .first(
-                        session,
-                        row -> Map.entry(row.getString("content"), Optional.ofNullable(row.getBytes("sealed_content"))))
-                .map(stored -> stored.getValue()
-                        .map(bytes -> new String(
-                                keyring.unwrapSecret(databases.workingFor(), SECRET_KIND, id, bytes),
-                                StandardCharsets.UTF_8))
-                        .orElse(stored.getKey()))
-                .orElseThrow();
+        String text = unseal(id, Sealed.TABLE)
+                .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+                .orElseGet(() -> Sql.of("SELECT content FROM file_import WHERE id = ?", id)
+                        .texts(session)
+                        .getFirst());
         return text.isEmpty() ? MappedTable.EMPTY.table() : ImportTable.parse(text);
     }
 
@@ -129,22 +140,55 @@ class FileImportRepository {
 
     void replace(String id, Content content, String fileHash) {
         update(id, Sql.of("file_hash = ?", fileHash));
+        setCheckJob(id, "");
         store(id, content);
     }
 
-    private void store(String id, Content content) {
+    void store(String id, Content content) {
         if (!content.isSecret()) {
             update(id, Sql.of("content = ?, sealed_content = NULL", content.text()));
             return;
         }
-        byte[] sealed = keyring.wrapSecret(
-                databases.workingFor(), SECRET_KIND, id, content.text().getBytes(StandardCharsets.UTF_8));
-        update(id, Sql.of("content = '', sealed_content = ''"));
+        update(id, Sql.of("content = ''"));
+        seal(id, Sealed.TABLE, content.text().getBytes(StandardCharsets.UTF_8));
+    }
+
+    void seal(String id, Sealed part, byte[] plain) {
+        byte[] sealed = keyring.wrapSecret(databases.workingFor(), part.secretKind, id, plain);
+        update(id, Sql.of(part.column + " = ''"));
         for (int from = 0; from < sealed.length; from += SEALED_BYTES_PER_STATEMENT_MAX) {
             byte[] some =
                     Arrays.copyOfRange(sealed, from, Math.min(sealed.length, from + SEALED_BYTES_PER_STATEMENT_MAX));
-            update(id, Sql.of("sealed_content = CONCAT(sealed_content, ?)", some));
+            update(id, Sql.of(part.column + " = CONCAT(" + part.column + ", ?)", some));
         }
+    }
+
+    Optional<byte[]> unseal(String id, Sealed part) {
+        return Sql.of(
+                        "SELECT " + part.column + " FROM file_import WHERE id = ? AND " + part.column + " IS NOT NULL",
+                        id)
+                .first(session, row -> row.getBytes(part.column))
+                .map(stored -> keyring.unwrapSecret(databases.workingFor(), part.secretKind, id, stored));
+    }
+
+    void drop(String id, Sealed part) {
+        update(id, Sql.of(part.column + " = NULL"));
+    }
+
+    void setStage(String id, StagedFile.Stage stage) {
+        update(id, Sql.of("stage = ?", stage.name()));
+    }
+
+    /** The job that checks a large file or has checked it, or "". */
+    String checkJob(String id) {
+        return Sql.of("SELECT check_job_id FROM file_import WHERE id = ?", id)
+                .texts(session)
+                .getFirst();
+    }
+
+    /** Forgets the result of the last check. */
+    void setCheckJob(String id, String job) {
+        update(id, Sql.of("check_job_id = ?, sealed_preview = NULL", job));
     }
 
     /** The key is unique, so that of two uploads of one file only one gets past this. */
@@ -172,12 +216,14 @@ class FileImportRepository {
         update(
                 id,
                 Sql.of(
-                        "stage = 'RECORDED', committed_at = ?, content = IF(commit_key IS NULL, '', content), sealed_content = IF(commit_key IS NULL, NULL, sealed_content)",
+                        "stage = 'RECORDED', committed_at = ?, sealed_upload = NULL, sealed_preview = NULL, content = IF(commit_key IS NULL, '', content), sealed_content = IF(commit_key IS NULL, NULL, sealed_content)",
                         now));
     }
 
     void reopen(String id) {
-        Sql.of("UPDATE file_import SET stage = 'OPEN', commit_key = NULL WHERE id = ? AND stage = 'RUNNING'", id)
+        Sql.of(
+                        "UPDATE file_import SET stage = 'OPEN', commit_key = NULL, check_job_id = '' WHERE id = ? AND stage = 'RUNNING'",
+                        id)
                 .execute(session);
     }
 

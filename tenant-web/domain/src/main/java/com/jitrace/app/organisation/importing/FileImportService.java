@@ -2,13 +2,13 @@ package com.jitrace.app.organisation.importing;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportCorrections;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.MappedTable;
-import com.jitrace.app.table.NamedColumnChoices;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Imports a file step by step: it is uploaded, previewed, corrected, and committed once, however often the request is repeated. */
+/** Imports a staged file step by step: it is previewed, corrected, and committed once, however often the request is repeated. */
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class FileImportService {
@@ -51,47 +51,11 @@ public class FileImportService {
         this.fileImportRepository = fileImportRepository;
     }
 
-    /** Reads and stages a person's file, and returns its id. */
-    public String upload(String kind, byte[] bytes, ImportOptions options) throws UnreadableTableException {
-        return upload(kind, bytes, options, Optional.empty());
-    }
-
-    /** The same for a program's. */
-    public String upload(String kind, byte[] bytes, ImportOptions options, NamedColumnChoices named)
-            throws UnreadableTableException {
-        return upload(kind, bytes, options, Optional.of(named));
-    }
-
-    private String upload(String kind, byte[] bytes, ImportOptions options, Optional<NamedColumnChoices> named)
-            throws UnreadableTableException {
-        Importer importer = importerRegistry.of(kind);
-        try (ImportMemorySlot slot = ImportMemorySlot.forRequest()) {
-            ImportTable table = slot.read(importer, bytes, options);
-            if (table.rows().isEmpty()) {
-                throw new UnreadableTableException("table.empty");
-            }
-            ColumnChoiceMemory.ChosenTable chosen = named.isPresent()
-                    ? columnChoiceMemory.forProgram(importer, options, table, named.get())
-                    : columnChoiceMemory.forPerson(importer, options, table);
-            FileImportRepository.Content content = FileImportRepository.content(chosen.table(), importer, options);
-            String id = unitOfWork.newId();
-            return staged(files -> {
-                files.add(
-                        id,
-                        kind,
-                        options,
-                        Hash.over(bytes).hex(),
-                        content,
-                        unitOfWork.user().accountId(),
-                        unitOfWork.now());
-                files.choose(id, chosen.choices());
-                return id;
-            });
-        }
-    }
-
+    /** Empty also for a large file that its job has not read yet. */
     public Optional<StagedFile> find(String id) {
-        return staged(files -> files.find(id)).filter(importerRegistry::isVisible);
+        return staged(files -> files.find(id))
+                .filter(importerRegistry::isVisible)
+                .filter(file -> file.stage() != StagedFile.Stage.UNREAD);
     }
 
     /** The signed-in person's last upload of each kind, if it is recent and not recorded. */
@@ -105,7 +69,12 @@ public class FileImportService {
     }
 
     public ImportResult look(String id, ImportFileCheck.Window window) {
-        return find(id).map(file -> file.stage() == StagedFile.Stage.OPEN ? preview(file, window) : receipt(file))
+        return look(id, window, Optional.empty());
+    }
+
+    /** @param job that does the check and reports its progress; empty in a request */
+    ImportResult look(String id, ImportFileCheck.Window window, Optional<JobRun> job) {
+        return find(id).map(file -> file.stage() == StagedFile.Stage.OPEN ? preview(file, window, job) : receipt(file))
                 .orElseGet(ImportResult.Unknown::new);
     }
 
@@ -117,7 +86,7 @@ public class FileImportService {
     public <T> Optional<T> checkAgain(String id, Function<ImportResult.Preview, T> report) {
         return find(id).map(file -> {
             try (ImportMemorySlot slot = ImportMemorySlot.forRequest()) {
-                return report.apply(preview(file, ImportFileCheck.Window.NONE, slot));
+                return report.apply(preview(file, ImportFileCheck.Window.NONE, Optional.empty(), slot));
             }
         });
     }
@@ -128,22 +97,17 @@ public class FileImportService {
         }
     }
 
-    private ImportResult.Preview preview(StagedFile file, ImportFileCheck.Window window) {
-        try (ImportMemorySlot slot = ImportMemorySlot.forRequest()) {
-            return preview(file, window, slot);
+    private ImportResult.Preview preview(StagedFile file, ImportFileCheck.Window window, Optional<JobRun> job) {
+        try (ImportMemorySlot slot = ImportMemorySlot.of(job)) {
+            return preview(file, window, job, slot);
         }
     }
 
-    private ImportResult.Preview preview(StagedFile file, ImportFileCheck.Window window, ImportMemorySlot slot) {
+    private ImportResult.Preview preview(
+            StagedFile file, ImportFileCheck.Window window, Optional<JobRun> job, ImportMemorySlot slot) {
         Importer importer = importerRegistry.of(file.kind());
         ImportFileCheck check = CheckedImportFile.of(
-                        importer,
-                        table(file, slot),
-                        file.choices(),
-                        file.options(),
-                        window,
-                        Optional.empty(),
-                        unitOfWork.now())
+                        importer, table(file, slot), file.choices(), file.options(), window, job, unitOfWork.now())
                 .check();
         if (file.stage() == StagedFile.Stage.OPEN
                 && staged(files -> files.committed(file, importer)).isPresent()) {
@@ -203,22 +167,27 @@ public class FileImportService {
      * @param rowsAtOnceMax for more rows a job is started
      */
     public ImportResult commit(String id, ImportOptions options, int rowsAtOnceMax) {
+        return commit(id, options, rowsAtOnceMax, Optional.empty());
+    }
+
+    /** @param job that does the check and reports its progress; empty in a request */
+    ImportResult commit(String id, ImportOptions options, int rowsAtOnceMax, Optional<JobRun> job) {
         return find(id).map(file -> staged(files -> files.committed(file, importerRegistry.of(file.kind())))
                         .map(this::receipt)
-                        .orElseGet(() -> commit(file, options, rowsAtOnceMax)))
+                        .orElseGet(() -> commit(file, options, rowsAtOnceMax, job)))
                 .orElseGet(ImportResult.Unknown::new);
     }
 
-    private ImportResult commit(StagedFile file, ImportOptions options, int rowsAtOnceMax) {
+    private ImportResult commit(StagedFile file, ImportOptions options, int rowsAtOnceMax, Optional<JobRun> job) {
         Importer importer = importerRegistry.of(file.kind());
-        try (ImportMemorySlot slot = ImportMemorySlot.forRequest()) {
+        try (ImportMemorySlot slot = ImportMemorySlot.of(job)) {
             CheckedImportFile checked = CheckedImportFile.of(
                     importer,
                     table(file, slot),
                     file.choices(),
                     file.options().and(options),
                     ImportFileCheck.Window.NONE,
-                    Optional.empty(),
+                    job,
                     unitOfWork.now());
             Optional<FieldFault> refusal = checked.refusal(importer);
             if (refusal.isPresent()) {
@@ -233,7 +202,10 @@ public class FileImportService {
                     checked.check().file().table(),
                     file.choices().forNextFile());
             return checked.needsJob(importer, rowsAtOnceMax)
-                    ? staged(files -> importJob.start(files, file.id(), checked.check()))
+                    ? staged(files -> {
+                        job.ifPresent(JobRun::passPointOfNoReturn);
+                        return importJob.start(files, file.id(), checked.check());
+                    })
                     : new StagedImportRun(
                                     fileImportRepository, unitOfWork, importer, file.id(), checked, Optional.empty())
                             .record();

@@ -84,13 +84,14 @@ public final class ImportFileCheck {
 
     /** Whether a job repeats the check of a file that was accepted. */
     public boolean isInJob() {
-        return job.isPresent();
+        return job.filter(run -> !run.kind().equals(LargeImportService.JOB_KIND))
+                .isPresent();
     }
 
-    /** The check is the first half of a job. */
+    /** In a job that records the file, the check is the first half. */
     public void progress(int rowsChecked) {
         ProcessorTurns.OF_NODE.pause();
-        job.ifPresent(run -> run.progress(rowsChecked / 2, rowCount()));
+        job.ifPresent(run -> run.progress(isInJob() ? rowsChecked / 2 : rowsChecked, rowCount()));
     }
 
     /** The rows that have as many cells as the header; the others are reported as faults. */
@@ -210,7 +211,7 @@ public final class ImportFileCheck {
         }
     }
 
-    /** The same for a row that adds, changes or repeats a stored thing. */
+    /** Reports a row that adds, changes or repeats a stored thing. */
     public void row(int line, boolean isNew, ImportRowChange change) {
         RowEffect onKnown = change.values().isEmpty() ? RowEffect.KEEP : RowEffect.CHANGE;
         row(line, isNew ? RowEffect.ADD : onKnown, () -> change);

@@ -3,6 +3,7 @@ package com.jitrace.app.organisation.importing;
 import com.jitrace.app.limit.MemoryWorkSlots;
 import com.jitrace.app.limit.ProcessorTurns;
 import com.jitrace.app.limit.ReadMemoryBudget;
+import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.SmallTableReading;
 import com.jitrace.app.table.TableMemorySlots;
@@ -44,21 +45,35 @@ final class ImportMemorySlot implements AutoCloseable {
         return new ImportMemorySlot(true);
     }
 
+    static ImportMemorySlot of(Optional<JobRun> job) {
+        return new ImportMemorySlot(job.isPresent());
+    }
+
     /** Reads an uploaded file, and refuses it if this server's heap is too small to check and store it. */
     ImportTable read(Importer importer, byte[] file, ImportOptions options) throws UnreadableTableException {
-        if (file.length <= SmallTableReading.FILE_BYTES_MAX) {
-            try (MemoryWorkSlots.Slot reading = takeSmallSlot()) {
-                Optional<ImportTable> table = SmallTableReading.attempt(() -> importer.read(file, options));
-                if (table.isPresent()) {
-                    reserveUnlessSmall(admittedBytes(table.get()));
-                    return table.get();
-                }
-            }
+        Optional<ImportTable> small = readIfSmall(importer, file, options);
+        if (small.isPresent()) {
+            return small.get();
         }
         reserve(TableMemorySlots.TABLE_HEAP_BYTES);
         ImportTable table = importer.read(file, options);
         keep(admittedBytes(table));
         return table;
+    }
+
+    /** Empty for a file that is large, or that unpacks to a large table. */
+    Optional<ImportTable> readIfSmall(Importer importer, byte[] file, ImportOptions options)
+            throws UnreadableTableException {
+        if (file.length <= SmallTableReading.FILE_BYTES_MAX) {
+            try (MemoryWorkSlots.Slot reading = takeSmallSlot()) {
+                Optional<ImportTable> table = SmallTableReading.attempt(() -> importer.read(file, options));
+                if (table.isPresent()) {
+                    reserveUnlessSmall(admittedBytes(table.get()));
+                    return table;
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** Loads a staged file of this stored size. */

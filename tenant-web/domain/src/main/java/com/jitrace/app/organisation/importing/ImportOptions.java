@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.importing;
 
+import com.jitrace.app.table.NamedColumnChoices;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
 import java.util.Map;
@@ -9,6 +10,8 @@ public record ImportOptions(CanonicalJson json) {
     public static final ImportOptions NONE = new ImportOptions(CanonicalJson.EMPTY);
     /** The flag that skips rows with faults. */
     public static final String LEAVE_OUT = "leaveOut";
+
+    static final String CHARSET = "charset";
 
     private static final int VALUE_CHARACTERS_MAX = 1_000;
 
@@ -24,6 +27,10 @@ public record ImportOptions(CanonicalJson json) {
         return new ImportOptions(json.with(flag, set ? 1 : 0));
     }
 
+    ImportOptions withCharsetOf(NamedColumnChoices named) {
+        return named.charset().isEmpty() ? this : with(CHARSET, named.charset());
+    }
+
     ImportOptions and(ImportOptions later) {
         CanonicalJson all = json;
         for (Map.Entry<String, Json> option : later.json.fields().entrySet()) {
@@ -32,7 +39,12 @@ public record ImportOptions(CanonicalJson json) {
         return new ImportOptions(all);
     }
 
-    /** "" if it was not given. */
+    /** The code page that was chosen for the file, or "". */
+    public String charset() {
+        return text(CHARSET);
+    }
+
+    /** Returns "" if the option was not given. */
     public String text(String name) {
         return json.optionalText(name).orElse("");
     }

@@ -26,6 +26,8 @@ public record StagedFile(
         List<Integer> leftOut) {
 
     public enum Stage {
+        /** Only its bytes are stored, for a job to read. */
+        UNREAD,
         OPEN,
         RUNNING,
         RECORDED

@@ -35,6 +35,9 @@ class JobFinisher {
     }
 
     void publishEnd(Job job) {
+        if (job.parameters().get(JobRequest.WITHOUT_NOTIFICATION).isPresent()) {
+            return;
+        }
         eventPublisher.publish(new JobEndedEvent(
                 job.id(), job.kind(), job.subject(), job.state() == Job.State.FAILED, job.createdBy()));
     }

@@ -53,10 +53,10 @@ public final class PassportImportFile {
     }
 
     /** @param subject replaces that of a document; or "" */
-    public static ImportTable read(DeclaredPassport declared, byte[] bytes, String subject)
+    public static ImportTable read(DeclaredPassport declared, byte[] bytes, String codePage, String subject)
             throws UnreadableTableException {
         if (!isDocument(bytes)) {
-            return ImportTableLimits.of(ROWS_MAX, fields(declared)).read(bytes);
+            return ImportTableLimits.of(ROWS_MAX, fields(declared)).read(bytes, codePage);
         }
         if (bytes.length > DOCUMENT_BYTES_MAX) {
             throw new UnreadableTableException("table.too-large", DOCUMENT_BYTES_MAX >> 20, 1);

@@ -98,7 +98,7 @@ public class PassportImporter implements Importer {
 
     @Override
     public ImportTable read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
-        return PassportImportFile.read(declared(options), bytes, options.text("subject"));
+        return PassportImportFile.read(declared(options), bytes, options.charset(), options.text("subject"));
     }
 
     @Override

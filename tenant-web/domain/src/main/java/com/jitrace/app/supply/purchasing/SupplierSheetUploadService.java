@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.importing.FileImportService;
+import com.jitrace.app.organisation.importing.FileUploadService;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportResult;
@@ -42,14 +43,17 @@ public class SupplierSheetUploadService {
     private final UploadedZipService uploadedZipService;
     private final DirectImportService directImportService;
     private final FileImportService fileImportService;
+    private final FileUploadService fileUploadService;
 
     @Inject
     SupplierSheetUploadService(
             SupplierUploadLinkService supplierUploadLinkService,
             UploadedZipService uploadedZipService,
             DirectImportService directImportService,
-            FileImportService fileImportService) {
+            FileImportService fileImportService,
+            FileUploadService fileUploadService) {
         this.fileImportService = fileImportService;
+        this.fileUploadService = fileUploadService;
         this.supplierUploadLinkService = supplierUploadLinkService;
         this.uploadedZipService = uploadedZipService;
         this.directImportService = directImportService;
@@ -101,7 +105,7 @@ public class SupplierSheetUploadService {
         try {
             return resume(
                     link,
-                    fileImportService.upload(SupplierSheetImporter.KIND, sheet, options, NamedColumnChoices.NONE));
+                    fileUploadService.upload(SupplierSheetImporter.KIND, sheet, options, NamedColumnChoices.NONE));
         } catch (UnreadableTableException e) {
             return refused(List.of(e.fault()));
         }

@@ -123,7 +123,7 @@ public class PartRecordImporter implements Importer {
 
     @Override
     public ImportTable read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
-        ImportTable table = PartSheetColumns.readWithCodes(bytes);
+        ImportTable table = PartSheetColumns.readWithCodes(bytes, options.charset());
         if (!table.rows().isEmpty() && firstItem(table).isEmpty()) {
             throw new UnreadableTableException("part.file-codes");
         }

@@ -73,12 +73,12 @@ public final class PartSheetColumns {
     private PartSheetColumns() {}
 
     /** Reads a file whose rows have codes, and names their column "code". */
-    static ImportTable readWithCodes(byte[] bytes) throws UnreadableTableException {
+    static ImportTable readWithCodes(byte[] bytes, String codePage) throws UnreadableTableException {
         Predicate<String> isCode = cell -> cell.chars().anyMatch(Character::isDigit)
                 && ScannedLabelText.code(cell).isPresent();
         Predicate<String> isColumn =
                 ColumnHeaderDictionary.CODE.or(isCalled(withCodes(List.of(), List.of(), TracingMode.LOT)));
-        ImportTable table = read(bytes, WITH_CODES_BYTES_MAX, isColumn, isCode);
+        ImportTable table = read(bytes, codePage, WITH_CODES_BYTES_MAX, isColumn, isCode);
         List<String> header = new ArrayList<>(table.header());
         // a brand's export calls the code "serial", as GS1 does
         Predicate<String> otherWord =
@@ -98,18 +98,21 @@ public final class PartSheetColumns {
         return table.withHeader(header).with(LocalisableMessage.of("table.read-as", table.name(withCode[0]), CODE));
     }
 
-    static ImportTable readWithoutCodes(byte[] bytes, SupplierSheetTarget target) throws UnreadableTableException {
-        return read(bytes, ImportTableLimits.BYTES_MAX, isCalled(withoutCodes(target)), cell -> false);
+    static ImportTable readWithoutCodes(byte[] bytes, String codePage, SupplierSheetTarget target)
+            throws UnreadableTableException {
+        return read(bytes, codePage, ImportTableLimits.BYTES_MAX, isCalled(withoutCodes(target)), cell -> false);
     }
 
     private static Predicate<String> isCalled(List<ImportField> fields) {
         return header -> fields.stream().anyMatch(field -> field.isCalled(header));
     }
 
-    private static ImportTable read(byte[] bytes, int bytesMax, Predicate<String> isColumn, Predicate<String> isKey)
+    private static ImportTable read(
+            byte[] bytes, String codePage, int bytesMax, Predicate<String> isColumn, Predicate<String> isKey)
             throws UnreadableTableException {
         return HeadingRowFilter.apply(MeasurementUnitsRow.intoHeader(
-                new ImportTableLimits(bytesMax, ROWS_MAX, COLUMNS_MAX, isColumn, isKey, COUNTS_PIECES).read(bytes)));
+                new ImportTableLimits(bytesMax, ROWS_MAX, COLUMNS_MAX, isColumn, isKey, COUNTS_PIECES)
+                        .read(bytes, codePage)));
     }
 
     /** A code stands for one piece, unless the part is traced by lot. The columns of a list of codes may stay in the file. */

@@ -88,7 +88,7 @@ public class SupplierSheetImporter implements Importer {
 
     @Override
     public ImportTable read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
-        return PartSheetColumns.readWithoutCodes(bytes, target(options));
+        return PartSheetColumns.readWithoutCodes(bytes, options.charset(), target(options));
     }
 
     @Override

@@ -130,7 +130,7 @@ class MovementImportCheckTest {
 
     private static ImportTable file(String text) {
         try {
-            return MovementColumns.KIND.read(text.getBytes(StandardCharsets.UTF_8));
+            return MovementColumns.KIND.read(text.getBytes(StandardCharsets.UTF_8), "");
         } catch (UnreadableTableException e) {
             throw new IllegalArgumentException(e);
         }

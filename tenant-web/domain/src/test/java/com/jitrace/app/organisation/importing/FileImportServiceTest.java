@@ -33,6 +33,7 @@ class FileImportServiceTest {
     private static final TestApplication APPLICATION = TestApplication.running();
 
     private final FileImportService fileImportService = APPLICATION.the(FileImportService.class);
+    private final FileUploadService fileUploadService = APPLICATION.the(FileUploadService.class);
     private final TestChannel wine = TestChannel.of("Imported wine");
 
     private <T> T asBrand(ThrowingSupplier<T> step) {
@@ -40,7 +41,7 @@ class FileImportServiceTest {
     }
 
     private String sales(String rows) {
-        return asBrand(() -> fileImportService.upload(
+        return asBrand(() -> fileUploadService.upload(
                 MovementImporter.KIND,
                 ("code,region\n" + rows).getBytes(StandardCharsets.UTF_8),
                 MovementImporter.options("sell", Optional.of(ZoneOffset.UTC))));
@@ -100,7 +101,7 @@ class FileImportServiceTest {
         byte[] file = "gtin,Partie,expires,Status\n%1$s,A,2038-01,held\n%1$s,B,soon,"
                 .formatted(wine.product())
                 .getBytes(StandardCharsets.UTF_8);
-        String id = asBrand(() -> fileImportService.upload(LotImporter.KIND, file, ImportOptions.NONE));
+        String id = asBrand(() -> fileUploadService.upload(LotImporter.KIND, file, ImportOptions.NONE));
         assertThat(asBrand(
                         () -> fileImportService.commit(id, ImportOptions.NONE.with(ImportOptions.LEAVE_OUT, true), 9)))
                 .isInstanceOf(ImportResult.Refused.class);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.goods.recording.ImportPlaceOption;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.importing.FileImportService;
+import com.jitrace.app.organisation.importing.FileUploadService;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportResult;
@@ -91,9 +92,9 @@ class ImportingRecordsTest {
 
     private static String upload(TestWorks works, byte[] file) {
         return works.supplier(
-                FileImportService.class,
-                fileImportService -> Assertions.assertDoesNotThrow(
-                        () -> fileImportService.upload(PartRecordImporter.KIND, file, ImportOptions.NONE)));
+                FileUploadService.class,
+                fileUploadService -> Assertions.assertDoesNotThrow(
+                        () -> fileUploadService.upload(PartRecordImporter.KIND, file, ImportOptions.NONE)));
     }
 
     private static ImportFileCheck look(TestWorks works, String id) {

@@ -127,7 +127,7 @@ class PartSheetColumnsTest {
 
     private static Optional<ImportTable> read(byte[] bytes) {
         try {
-            return Optional.of(PartSheetColumns.readWithCodes(bytes));
+            return Optional.of(PartSheetColumns.readWithCodes(bytes, ""));
         } catch (UnreadableTableException refused) {
             return Optional.empty();
         }

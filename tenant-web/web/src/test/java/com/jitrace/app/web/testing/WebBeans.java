@@ -120,6 +120,8 @@ public final class WebBeans implements Extension {
 
     /** Beans of the console that tests call without Faces, or with {@link TestFacesMessages}. */
     private static final List<String> OF_PAGES = List.of(
+            "console.file.FileImportStateReader",
+            "console.file.LargeImportCheckJob",
             "console.goods.MovementResultMessages",
             "console.goods.RecordedGoodsWording",
             "console.layout.ApprovalWording",

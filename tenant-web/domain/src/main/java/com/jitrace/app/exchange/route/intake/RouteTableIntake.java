@@ -51,7 +51,7 @@ class RouteTableIntake {
                 MovementImporter.options(route.setting("act"), siteService.zone())
                         .with(MovementImporter.STEP, route.setting("step")),
                 file,
-                new NamedColumnChoices(List.of(), ignored, List.of(), List.of()));
+                new NamedColumnChoices(List.of(), ignored, List.of(), List.of(), route.setting("charset")));
         String staged =
                 read instanceof ImportResult.Preview preview ? preview.file().id() : "";
         return routeReceiptService.issue(

@@ -4,23 +4,20 @@ import com.jitrace.app.consumer.campaign.VoucherImporter;
 import com.jitrace.app.goods.catalogue.CatalogueImporter;
 import com.jitrace.app.goods.catalogue.TranslationImporter;
 import com.jitrace.app.goods.fileimport.MovementImporter;
-import com.jitrace.app.goods.media.UploadedZip;
-import com.jitrace.app.goods.media.UploadedZipService;
 import com.jitrace.app.goods.packing.PackingLineImporter;
 import com.jitrace.app.goods.printing.WastedLabelImporter;
 import com.jitrace.app.goods.recording.ImportPlaceOption;
 import com.jitrace.app.organisation.importing.FileImportService;
-import com.jitrace.app.organisation.importing.ImportFileCheck;
+import com.jitrace.app.organisation.importing.FileUploadService;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportResult;
+import com.jitrace.app.organisation.importing.LargeImportService;
 import com.jitrace.app.organisation.importing.StagedFile;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.supply.registration.PartRecordImporter;
 import com.jitrace.app.supply.registration.SupplierSheetImporter;
-import com.jitrace.app.table.ImportCorrections;
-import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.PlaceField;
@@ -30,7 +27,9 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.FacesContext;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.nio.charset.Charset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -39,16 +38,15 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class FileImportPage {
-    /** A person waits for so many rows. */
+    /** More rows are recorded by a job. */
     private static final int ROWS_AT_ONCE_MAX = 500;
 
     private static final int LINES_NAMED_MAX = 10;
 
-    private @Nullable ImportResult outcome;
-    private @Nullable List<ImportPreviewForm.FaultLine> faults;
+    private @Nullable FileImportState state;
     private @Nullable List<Job> job;
     private @Nullable PlaceForm place;
-    private Optional<Job> archiveJob = Optional.empty();
+
     private boolean leaveOut;
     private boolean withDeviations;
 
@@ -57,7 +55,9 @@ public class FileImportPage {
     private final PlaceField placeField;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
-    private final UploadedZipService uploadedZipService;
+    private final FileUploadService fileUploadService;
+    private final LargeImportService largeImportService;
+    private final FileImportStateReader fileImportStateReader;
 
     @Inject
     FileImportPage(
@@ -66,8 +66,12 @@ public class FileImportPage {
             PlaceField placeField,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext,
-            UploadedZipService uploadedZipService) {
-        this.uploadedZipService = uploadedZipService;
+            FileUploadService fileUploadService,
+            LargeImportService largeImportService,
+            FileImportStateReader fileImportStateReader) {
+        this.fileUploadService = fileUploadService;
+        this.largeImportService = largeImportService;
+        this.fileImportStateReader = fileImportStateReader;
         this.fileImportService = fileImportService;
         this.jobService = jobService;
         this.placeField = placeField;
@@ -83,43 +87,41 @@ public class FileImportPage {
         return address(id) + "&faces-redirect=true";
     }
 
-    private ImportResult outcome() {
-        if (outcome == null) {
-            outcome = waitingForArchive().orElseGet(this::look);
+    private String id() {
+        return pageAddress.text("id");
+    }
+
+    private LargeImportCheckJob.View view() {
+        return new LargeImportCheckJob.View(
+                Math.min(pageAddress.pageNumber(), Integer.MAX_VALUE / ListQuery.PAGE_ROWS_MAX),
+                consolePageContext.text().language());
+    }
+
+    private FileImportState state() {
+        if (state == null) {
+            state = fileImportStateReader.read(id(), view(), !pageAddress.isRenewal());
         }
-        return outcome;
-    }
-
-    /** Like a file whose job runs, because its rows cannot be checked before its ZIP file is unpacked. */
-    private Optional<ImportResult> waitingForArchive() {
-        Optional<StagedFile> staged = fileImportService.find(pageAddress.text("id"));
-        archiveJob = staged.flatMap(
-                file -> uploadedZipService.unpacking(file.options().text(UploadedZip.OPTION)));
-        return archiveJob
-                .flatMap(any -> staged)
-                .map(file -> new ImportResult.Receipt(file, true, List.of(), List.of()));
-    }
-
-    private ImportResult look() {
-        return fileImportService.look(
-                pageAddress.text("id"),
-                new ImportFileCheck.Window((pageNumber() - 1) * ListQuery.PAGE_ROWS_MAX, ListQuery.PAGE_ROWS_MAX));
-    }
-
-    private int pageNumber() {
-        return Math.min(pageAddress.pageNumber(), Integer.MAX_VALUE / ListQuery.PAGE_ROWS_MAX);
+        return state;
     }
 
     private Optional<StagedFile> file() {
-        return switch (outcome()) {
-            case ImportResult.Preview preview -> Optional.of(preview.file());
-            case ImportResult.Receipt receipt -> Optional.of(receipt.file());
-            case ImportResult.Refused refused -> Optional.empty();
-            case ImportResult.Unknown unknown -> Optional.empty();
+        return switch (state()) {
+            case FileImportState.Waiting waiting -> Optional.of(waiting.file());
+            case FileImportState.Unchecked unchecked -> Optional.of(unchecked.file());
+            case FileImportState.Open open -> Optional.of(open.file());
+            case FileImportState.Committed committed ->
+                Optional.of(committed.receipt().file());
+            case FileImportState.Unknown unknown -> Optional.empty();
         };
     }
 
-    /** "" for an unknown file. */
+    private Optional<ImportResult.Receipt> recorded() {
+        return state() instanceof FileImportState.Committed committed
+                ? Optional.of(committed.receipt()).filter(ImportResult.Receipt::isRecorded)
+                : Optional.empty();
+    }
+
+    /** Returns "" for an unknown file. */
     public String kind() {
         return file().map(StagedFile::kind).orElse("");
     }
@@ -169,61 +171,73 @@ public class FileImportPage {
     }
 
     public boolean isOpen() {
-        return outcome() instanceof ImportResult.Preview;
+        return state() instanceof FileImportState.Open;
+    }
+
+    public boolean isUnchecked() {
+        return state() instanceof FileImportState.Unchecked;
     }
 
     public boolean isRunning() {
-        return outcome() instanceof ImportResult.Receipt receipt && !receipt.isRecorded();
+        return state() instanceof FileImportState.Waiting
+                || (state() instanceof FileImportState.Committed && recorded().isEmpty());
     }
 
-    public boolean isUnpacking() {
-        return isRunning() && archiveJob.isPresent();
+    /** The sentence about the running job. */
+    public String progress() {
+        return consolePageContext.say(
+                state() instanceof FileImportState.Waiting waiting
+                        ? (waiting.job().kind().equals(LargeImportService.JOB_KIND)
+                                ? "import.checking"
+                                : "archive.unpacking")
+                        : "import.job");
     }
 
     /** Reads a running job again after the page has taken its stamp, so that an end in between is not missed. Returns "". */
     public String follow() {
         if (isRunning()) {
-            outcome = null;
+            state = null;
             job = null;
         }
         return "";
     }
 
-    public ImportPreviewForm preview() {
-        return new ImportPreviewForm(
-                outcome() instanceof ImportResult.Preview preview
-                        ? preview.check()
-                        : ImportFileCheck.of(MappedTable.EMPTY, ImportOptions.NONE),
-                consolePageContext.text());
+    public ImportPreview preview() {
+        return state() instanceof FileImportState.Open open ? open.preview() : ImportPreview.NONE;
     }
 
-    public List<ImportPreviewForm.FaultLine> faults() {
-        if (faults == null) {
-            faults = preview().faults();
+    /** Why a job could not read, check or commit a large file, or "". */
+    public String refusal() {
+        if (state() instanceof FileImportState.Unchecked unchecked) {
+            return unchecked.reason();
         }
-        return faults;
+        return state() instanceof FileImportState.Open open ? open.refusal() : "";
     }
 
-    public boolean canLeaveOut() {
-        return outcome() instanceof ImportResult.Preview preview
-                && preview.canLeaveOut()
-                && !preview.check().isGood()
-                && preview.check().faultOfFile().isEmpty();
+    /** The sentence that dates a stored preview, or "". */
+    public String checkedAt() {
+        return state() instanceof FileImportState.Open open
+                ? open.checkedAt()
+                        .map(time -> consolePageContext.say("import.checked-at", consolePageContext.minute(time)))
+                        .orElse("")
+                : "";
     }
 
     public boolean canCommit() {
-        return isOpen() && (preview().check().isGood() || canLeaveOut());
+        return preview().good() || preview().canLeaveOut();
     }
 
     public int pages() {
-        return Math.ceilDiv(preview().check().rowCount(), ListQuery.PAGE_ROWS_MAX);
+        return Math.ceilDiv(preview().rows(), ListQuery.PAGE_ROWS_MAX);
     }
 
-    /** The last one that was started for the file, if any. */
+    /** The job that the page waits for, or else the last one that was started to record the file. */
     public List<Job> job() {
         if (job == null) {
-            job = (isUnpacking() ? archiveJob : file().flatMap(file -> jobService.find(file.job())))
-                    .stream().toList();
+            job = state() instanceof FileImportState.Waiting waiting
+                    ? List.of(waiting.job())
+                    : file().flatMap(file -> jobService.find(file.job())).stream()
+                            .toList();
         }
         return job;
     }
@@ -240,18 +254,18 @@ public class FileImportPage {
                         .strip();
     }
 
-    /** "" until the file is recorded. */
+    /** Returns "" until the file is recorded. */
     public String receipt() {
-        return outcome() instanceof ImportResult.Receipt receipt && receipt.isRecorded()
-                ? consolePageContext.say(
+        return recorded()
+                .map(receipt -> consolePageContext.say(
                         kind().equals(MovementImporter.KIND) ? "movements.done" : "import.done." + kind(),
-                        receipt.file().recorded())
-                : "";
+                        receipt.file().recorded()))
+                .orElse("");
     }
 
     /** The sentence about the rows that the commit left out, or "". */
     public String leftOut() {
-        List<Integer> lines = outcome() instanceof ImportResult.Receipt receipt ? receipt.leftOut() : List.of();
+        List<Integer> lines = recorded().map(ImportResult.Receipt::leftOut).orElse(List.of());
         return lines.isEmpty()
                 ? ""
                 : consolePageContext.say(
@@ -263,39 +277,58 @@ public class FileImportPage {
                                 .collect(Collectors.joining(", ", "", lines.size() > LINES_NAMED_MAX ? ", …" : "")));
     }
 
-    private static ImportCorrections sent() {
-        return ImportPreviewForm.sent(
-                FacesContext.getCurrentInstance().getExternalContext().getRequestParameterMap());
+    private static Map<String, String> parameters() {
+        return FacesContext.getCurrentInstance().getExternalContext().getRequestParameterMap();
     }
 
+    /** Another encoding changes all cells, so it is applied without the other corrections. */
     public @Nullable String correct() {
+        Optional<Charset> codePage = ImportPreviewForm.sentCodePage(parameters());
         try {
-            fileImportService.correct(pageAddress.text("id"), file -> sent());
-            return redirect(pageAddress.encoded(pageAddress.text("id")));
+            if (codePage.isPresent()) {
+                return redirect(pageAddress.encoded(fileUploadService.uploadAgain(id(), codePage.get())));
+            }
+            fileImportService.correct(id(), file -> ImportPreviewForm.sent(parameters()));
+            return redirect(pageAddress.encoded(id()));
         } catch (UnreadableTableException e) {
             return consolePageContext.refuse(e.fault().in(consolePageContext.text()));
         }
     }
 
+    public String checkAgain() {
+        return startJob(Optional.empty());
+    }
+
+    private String startJob(Optional<ImportOptions> commit) {
+        largeImportService.start(id(), new LargeImportCheckJob.View(1, view().language()).json(), commit);
+        return redirect(pageAddress.encoded(id()));
+    }
+
     /** Corrections that were not looked at yet are shown first. */
     public @Nullable String commit() {
-        if (!sent().isEmpty()) {
+        if (!ImportPreviewForm.sent(parameters()).isEmpty()
+                || ImportPreviewForm.sentCodePage(parameters()).isPresent()) {
             return correct();
         }
         boolean parts = kind().equals(PartRecordImporter.KIND);
         if (parts && !placeField.accept(getPlace())) {
             return null;
         }
-        ImportOptions options = parts
-                ? ImportPlaceOption.of(getPlace().where()).with(PartRecordImporter.WITH_DEVIATIONS, withDeviations)
-                : ImportOptions.NONE;
-        outcome = fileImportService.commit(
-                pageAddress.text("id"), options.with(ImportOptions.LEAVE_OUT, leaveOut), ROWS_AT_ONCE_MAX);
+        ImportOptions options = (parts
+                        ? ImportPlaceOption.of(getPlace().where())
+                                .with(PartRecordImporter.WITH_DEVIATIONS, withDeviations)
+                        : ImportOptions.NONE)
+                .with(ImportOptions.LEAVE_OUT, leaveOut);
+        if (largeImportService.find(id()).isPresent()) {
+            return startJob(Optional.of(options));
+        }
+        ImportResult outcome = fileImportService.commit(id(), options, ROWS_AT_ONCE_MAX);
         if (outcome instanceof ImportResult.Refused refused) {
-            outcome = null;
+            state = null;
             return consolePageContext.refuse(refused.fault().in(consolePageContext.text()));
         }
-        return redirect(file().map(StagedFile::id).orElse(""));
+        return redirect(
+                outcome instanceof ImportResult.Receipt receipt ? receipt.file().id() : "");
     }
 
     public PlaceForm getPlace() {

@@ -3,15 +3,22 @@ package com.jitrace.app.web.console.file;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
+import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
 import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportCorrections;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.MappedTable;
+import com.jitrace.app.table.TextEncoding;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Texts;
-import jakarta.faces.model.SelectItem;
+import com.jitrace.app.web.console.file.ImportPreview.ChangeLine;
+import com.jitrace.app.web.console.file.ImportPreview.Choice;
+import com.jitrace.app.web.console.file.ImportPreview.ColumnLine;
+import com.jitrace.app.web.console.file.ImportPreview.FaultLine;
+import com.jitrace.app.web.console.file.ImportPreview.ValueLine;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,17 +47,6 @@ public record ImportPreviewForm(ImportFileCheck check, Texts texts) {
     private static final String ANSWER = "!";
     private static final Pattern COLUMN_INPUT = Pattern.compile("column-([0-9]{1,4})");
     private static final Pattern CELL_INPUT = Pattern.compile("cell-([0-9]{1,7})-([0-9]{1,4})");
-
-    /** @param meanings the present one first */
-    public record ColumnLine(int index, String name, String sample, List<SelectItem> meanings) {}
-
-    /**
-     * @param line 0 for the whole file
-     * @param input the name of the input for its correction, or ""
-     * @param certain the only value that can be meant, or ""
-     */
-    public record FaultLine(
-            int line, String column, String value, String advice, String input, String certain, String suggestion) {}
 
     /** The corrections among a request's parameters. Reading them needs no check of the file. */
     static ImportCorrections sent(Map<String, String> parameters) {
@@ -81,7 +77,55 @@ public record ImportPreviewForm(ImportFileCheck check, Texts texts) {
         return new ImportCorrections(new ColumnChoices(chosen, leftOut, answers), cells);
     }
 
-    public String summary() {
+    /** The code page that was chosen among a request's parameters. */
+    static Optional<Charset> sentCodePage(Map<String, String> parameters) {
+        return TextEncoding.CODE_PAGES.stream()
+                .filter(page -> page.name().equals(parameters.get("charset")))
+                .findFirst();
+    }
+
+    static ImportPreview of(ImportResult.Preview preview, Texts texts) {
+        ImportFileCheck check = preview.check();
+        ImportPreviewForm form = new ImportPreviewForm(check, texts);
+        return new ImportPreview(
+                form.summary(),
+                form.notes(),
+                form.encodings(),
+                form.columns(),
+                form.faults(),
+                check.shown().stream().map(form::change).toList(),
+                check.rowCount(),
+                check.rowsToRecord(),
+                check.isGood(),
+                preview.canLeaveOut() && !check.isGood() && check.faultOfFile().isEmpty());
+    }
+
+    private List<Choice> encodings() {
+        return TextEncoding.codePageOf(check.file().table()).stream()
+                .flatMap(present -> Stream.concat(
+                        Stream.of(new Choice(UNCHANGED, encodingLabel(present))),
+                        TextEncoding.CODE_PAGES.stream()
+                                .map(Charset::name)
+                                .filter(name -> !name.equals(present))
+                                .map(name -> new Choice(name, encodingLabel(name)))))
+                .toList();
+    }
+
+    private String encodingLabel(String name) {
+        return texts.has("table.charset." + name) ? texts.say("table.charset." + name) : name;
+    }
+
+    private ChangeLine change(ImportFileCheck.ShownRow row) {
+        return new ChangeLine(
+                row.line(),
+                words(row.change().subject()),
+                texts.say("import.effect." + row.effect()),
+                row.change().values().stream()
+                        .map(value -> new ValueLine(label(value.field()), words(value.after()), words(value.before())))
+                        .toList());
+    }
+
+    private String summary() {
         List<String> counts = new ArrayList<>(List.of(texts.say("import.rows", check.rowCount())));
         Stream.of(RowEffect.values())
                 .filter(effect -> check.count(effect) > 0)
@@ -97,7 +141,7 @@ public record ImportPreviewForm(ImportFileCheck check, Texts texts) {
         return check.notes().stream().map(note -> note.in(texts)).toList();
     }
 
-    /** Those that have a header or values. */
+    /** Returns the columns that have a header or values. */
     public List<ColumnLine> columns() {
         ImportTable table = check.file().table();
         return IntStream.range(0, table.header().size())
@@ -117,25 +161,24 @@ public record ImportPreviewForm(ImportFileCheck check, Texts texts) {
                 .toList();
     }
 
-    private List<SelectItem> meanings(int column) {
+    private List<Choice> meanings(int column) {
         MappedTable file = check.file();
         String present = file.fieldOf(column);
         boolean unclear = check.isUnclear(column);
         boolean marks = check.marksRows(column);
         String meaning = marks ? texts.say("table.marks-rows") : label(present);
-        List<SelectItem> meanings = new ArrayList<>(
-                List.of(new SelectItem(UNCHANGED, unclear ? texts.say("table.field.unknown") : meaning)));
+        List<Choice> meanings =
+                new ArrayList<>(List.of(new Choice(UNCHANGED, unclear ? texts.say("table.field.unknown") : meaning)));
         check.offer(column)
-                .ifPresent(
-                        answer -> meanings.add(new SelectItem(ANSWER + answer, texts.say("table.answer." + answer))));
+                .ifPresent(answer -> meanings.add(new Choice(ANSWER + answer, texts.say("table.answer." + answer))));
         if (marks || check.offer(column).equals(Optional.of(ColumnChoices.Answer.SKIP_ROWS))) {
-            meanings.add(new SelectItem(NOT_USED, texts.say("table.record-marked")));
+            meanings.add(new Choice(NOT_USED, texts.say("table.record-marked")));
         } else if (unclear || !present.isEmpty()) {
-            meanings.add(new SelectItem(NOT_USED, label("")));
+            meanings.add(new Choice(NOT_USED, label("")));
         }
         file.fields().stream()
                 .filter(field -> !field.id().equals(present) && !check.isUnclear(file.column(field.id())))
-                .forEach(field -> meanings.add(new SelectItem(field.id(), words(field.label()))));
+                .forEach(field -> meanings.add(new Choice(field.id(), words(field.label()))));
         return meanings;
     }
 
@@ -173,7 +216,7 @@ public record ImportPreviewForm(ImportFileCheck check, Texts texts) {
                         .collect(Collectors.joining("; ")));
     }
 
-    public String label(String field) {
+    private String label(String field) {
         String key = "table.field." + (field.isEmpty() ? "none" : field);
         return check.file().fields().stream()
                 .filter(one -> one.id().equals(field))
@@ -182,7 +225,7 @@ public record ImportPreviewForm(ImportFileCheck check, Texts texts) {
                 .orElseGet(() -> texts.has(key) ? texts.say(key) : field);
     }
 
-    public String words(BilingualText words) {
+    private String words(BilingualText words) {
         return words.in(texts.language());
     }
 }

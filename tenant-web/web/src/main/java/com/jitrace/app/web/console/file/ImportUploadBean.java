@@ -11,7 +11,7 @@ import com.jitrace.app.goods.printing.CodeOrderImporter;
 import com.jitrace.app.goods.printing.WastedLabelImporter;
 import com.jitrace.app.goods.recording.ImportPlaceOption;
 import com.jitrace.app.governance.tier.PartnerImporter;
-import com.jitrace.app.organisation.importing.FileImportService;
+import com.jitrace.app.organisation.importing.FileUploadService;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -54,7 +54,7 @@ public class ImportUploadBean {
     private String act = "sell";
     private String zone = "";
 
-    private final FileImportService fileImportService;
+    private final FileUploadService fileUploadService;
     private final PlaceField placeField;
     private final UnitOfWork unitOfWork;
     private final ConsolePageContext consolePageContext;
@@ -64,7 +64,7 @@ public class ImportUploadBean {
 
     @Inject
     ImportUploadBean(
-            FileImportService fileImportService,
+            FileUploadService fileUploadService,
             PlaceField placeField,
             UnitOfWork unitOfWork,
             ConsolePageContext consolePageContext,
@@ -73,7 +73,7 @@ public class ImportUploadBean {
             SiteService siteService) {
         this.siteService = siteService;
         this.uploadedZipService = uploadedZipService;
-        this.fileImportService = fileImportService;
+        this.fileUploadService = fileUploadService;
         this.placeField = placeField;
         this.unitOfWork = unitOfWork;
         this.consolePageContext = consolePageContext;
@@ -184,7 +184,7 @@ public class ImportUploadBean {
 
     private @Nullable String stage(String kind, byte[] bytes, ImportOptions options) {
         try {
-            return FileImportPage.redirect(fileImportService.upload(kind, bytes, options));
+            return FileImportPage.redirect(fileUploadService.upload(kind, bytes, options));
         } catch (UnreadableTableException e) {
             return consolePageContext.refuseAt("file", e.fault().in(consolePageContext.text()));
         }

@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileImportService;
+import com.jitrace.app.organisation.importing.FileUploadService;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportResult;
@@ -127,6 +128,9 @@ public class PartRecordsResource {
     @Inject
     private FileImportService fileImportService;
 
+    @Inject
+    private FileUploadService fileUploadService;
+
     @POST
     @Consumes("application/json")
     @RequiredApiScope(ApiKeyScope.CAPTURE)
@@ -193,7 +197,7 @@ public class PartRecordsResource {
     public Response read(
             @BeanParam ImportArchiveParameter archive, @BeanParam ImportColumnParameters columns, byte[] file) {
         try {
-            String id = fileImportService.upload(
+            String id = fileUploadService.upload(
                     PartRecordImporter.KIND, file, archive.in(ImportOptions.NONE), columns.choices());
             return answer(
                     fileImportService.look(id, ImportFileCheck.Window.NONE),

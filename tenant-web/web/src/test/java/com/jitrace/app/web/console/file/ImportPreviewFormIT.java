@@ -10,7 +10,6 @@ import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.TestBrand;
-import jakarta.faces.model.SelectItem;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
@@ -27,7 +26,7 @@ class ImportPreviewFormIT {
 
         ImportPreviewForm form = new ImportPreviewForm(preview.check(), Texts.in(Language.ENGLISH));
         assertThat(form.columns().get(1).meanings())
-                .map(SelectItem::getLabel)
+                .map(ImportPreview.Choice::label)
                 .startsWith("Marks rows that are not recorded", "Not used, and record these rows");
         for (Language language : Language.CONSOLE) {
             Texts texts = Texts.in(language);

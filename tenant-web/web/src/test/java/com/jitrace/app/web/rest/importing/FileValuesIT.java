@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.goods.lot.LotImporter;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileImportService;
+import com.jitrace.app.organisation.importing.FileUploadService;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.table.ColumnChoices;
@@ -252,7 +253,7 @@ class FileValuesIT {
 
     private static String upload(String lots) {
         return asAdmin(() -> APPLICATION
-                .the(FileImportService.class)
+                .the(FileUploadService.class)
                 .upload(LotImporter.KIND, lots.getBytes(StandardCharsets.UTF_8), ImportOptions.NONE));
     }
 

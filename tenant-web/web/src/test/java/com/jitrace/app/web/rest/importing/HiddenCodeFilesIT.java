@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.goods.adoption.SerialImporter;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileImportService;
+import com.jitrace.app.organisation.importing.FileUploadService;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.table.NamedColumnChoices;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.console.file.ImportPreview;
 import com.jitrace.app.web.console.file.ImportPreviewForm;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -31,6 +34,7 @@ class HiddenCodeFilesIT {
     private static final String OTHER_HIDDEN = "27f0d8c6a91b4e53";
 
     private final FileImportService fileImportService = APPLICATION.the(FileImportService.class);
+    private final FileUploadService fileUploadService = APPLICATION.the(FileUploadService.class);
     private final Batch caps = BRAND.issued(BRAND.product("Liquor"), 2);
 
     @Test
@@ -45,7 +49,7 @@ class HiddenCodeFilesIT {
         assertThat(check.file().cell(2, "hidden-code")).isEqualTo(HIDDEN);
         assertThat(stored(id)).doesNotContain(HIDDEN);
         assertThat(preview.columns().getFirst().sample()).contains("5be2a7f01c9d3846");
-        assertThat(preview.faults()).map(ImportPreviewForm.FaultLine::column).contains("内码");
+        assertThat(preview.faults()).map(ImportPreview.FaultLine::column).contains("内码");
         assertThat(List.of(preview.columns(), preview.faults(), preview.notes()).toString())
                 .doesNotContain(HIDDEN);
     }
@@ -85,10 +89,11 @@ class HiddenCodeFilesIT {
 
     private String upload(String file) {
         try {
-            return fileImportService.upload(
+            return fileUploadService.upload(
                     SerialImporter.KIND,
                     file.getBytes(StandardCharsets.UTF_8),
-                    ImportOptions.of("gtin", caps.gtin()).with("random", true));
+                    ImportOptions.of("gtin", caps.gtin()).with("random", true),
+                    NamedColumnChoices.NONE);
         } catch (UnreadableTableException e) {
             throw new AssertionError(e);
         }

@@ -199,8 +199,8 @@ class ImportContractIT {
                     .singleElement()
                     .satisfies(fault ->
                             assertThat(fault.in(Texts.in(Language.ENGLISH))).contains("ignore=" + header.getFirst()));
-            assertAsPlain(check(file, new NamedColumnChoices(List.of(), header, List.of(), List.of())), header);
-            ImportFileCheck skipped = check(file, new NamedColumnChoices(List.of(), List.of(), List.of(), header));
+            assertAsPlain(check(file, new NamedColumnChoices(List.of(), header, List.of(), List.of(), "")), header);
+            ImportFileCheck skipped = check(file, new NamedColumnChoices(List.of(), List.of(), List.of(), header, ""));
             assertThat(changes(skipped))
                     .as(header.getFirst())
                     .isEqualTo(changes(plain).subList(0, 1));

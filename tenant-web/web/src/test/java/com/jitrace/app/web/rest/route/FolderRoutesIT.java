@@ -171,7 +171,7 @@ class FolderRoutesIT {
                 Body.of("table", "stock").and("format", "xlsx"))) {
             route.runToEnd();
             assertThat(new ImportTableLimits(1 << 20, 10, 10, "gtin"::equals, cell -> false)
-                            .read(Files.readAllBytes(route.folder().only("out", ".xlsx")))
+                            .read(Files.readAllBytes(route.folder().only("out", ".xlsx")), "")
                             .rows())
                     .containsExactly(List.of(
                             wine.gtin(),
