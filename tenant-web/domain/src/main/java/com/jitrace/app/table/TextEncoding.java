@@ -43,7 +43,7 @@ public record TextEncoding(Charset charset, boolean isSure) {
             "EUC-KR", "EUC-KR",
             "windows-1251", "windows-1251");
 
-    /** Of 100. It says nothing for the western code page, which ICU also scores by the file's ASCII words. */
+    /** Of 100, and trusted only for GB 18030: ICU scores the western code page by ASCII words too, and short GBK text highly as Big5. */
     private static final int SURE_CONFIDENCE_MIN = 50;
 
     private static final String SURE_NOTE = "table.code-page";
@@ -97,7 +97,7 @@ public record TextEncoding(Charset charset, boolean isSure) {
         return new TextEncoding(
                 best,
                 ranked.size() == 1
-                        || (!best.equals(WESTERN) && confidences.getOrDefault(best, 0) >= SURE_CONFIDENCE_MIN));
+                        || (best.equals(CHINESE) && confidences.getOrDefault(best, 0) >= SURE_CONFIDENCE_MIN));
     }
 
     /** Refuses a file that is not whole text in this encoding. Returns the note that names a code page, with a sample. */

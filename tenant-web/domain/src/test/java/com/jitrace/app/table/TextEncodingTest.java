@@ -25,9 +25,7 @@ class TextEncodingTest {
         "GB18030,名称,上海",
         "windows-1252,Größe,Köln",
         "windows-1252,name,Château à 9 €",
-        "GB18030,name,杭州西湖烟酒行 北京朝阳糖酒公司 广州天河商贸有限公司 深圳市南山区",
-        "Big5,name,台北市中山區經銷商有限公司 高雄市大同的商店",
-        "Shift_JIS,name,東京の販売店です 大阪のお店とその支店"
+        "GB18030,name,杭州西湖烟酒行 北京朝阳糖酒公司 广州天河商贸有限公司 深圳市南山区"
     })
     void aKnownHeaderOrEnoughTextTellsTheCodePage(String charset, String header, String name)
             throws UnreadableTableException {
@@ -42,6 +40,8 @@ class TextEncodingTest {
     @CsvSource({
         "GBK,上海",
         "GBK,贺兰山干红",
+        "GBK,贺兰山干红宁夏茅台镇酱香贵州",
+        "Big5,台北市中山區經銷商有限公司高雄市的商店",
         "windows-1252,Köln",
         "windows-1251,Москва",
         "windows-1250,Wrocław",
