@@ -52,6 +52,10 @@ final class Caller implements Site {
         return send(request(path));
     }
 
+    HttpResponse<byte[]> download(String path) {
+        return send(request(path), BodyHandlers.ofByteArray());
+    }
+
     JsonElement json(String path) {
         HttpResponse<String> answer = get(path);
         assertThat(answer.statusCode()).as(path + ": " + answer.body()).isEqualTo(200);
@@ -93,8 +97,12 @@ final class Caller implements Site {
     }
 
     private HttpResponse<String> send(HttpRequest.Builder request) {
+        return send(request, BodyHandlers.ofString());
+    }
+
+    private <T> HttpResponse<T> send(HttpRequest.Builder request, HttpResponse.BodyHandler<T> body) {
         try {
-            return http.send(request.build(), BodyHandlers.ofString());
+            return http.send(request.build(), body);
         } catch (IOException e) {
             throw new AssertionError("no answer to " + request.build(), e);
         } catch (InterruptedException e) {

@@ -54,6 +54,7 @@ class ReleasedDataIT {
         JsonObject owners = release.owners().orElseThrow();
         Path home = release.unpack();
         ShiftedClock clock = clockOf(home, owners.has("exportLink") ? WITH_EXPORT_LINK_UPGRADED_AFTER : UPGRADED_AFTER);
+        ReleasedFiles files = ReleasedFiles.readFrom(home);
         try (ReleasedWebhook webhook = new ReleasedWebhook(owners)) {
             JsonObject contents = webhook.moveHere(home, release.contents());
             if (hasFormat5(owners)) {
@@ -67,6 +68,7 @@ class ReleasedDataIT {
                 assertAll(
                         () -> itsPacksRun(release, platform, anybody),
                         () -> answersAreTheSame(new ReleasedAnswers(anybody, contents), byRole),
+                        () -> files.areServedUnchanged(anybody),
                         secrets::listTheGlnOfTheWaitingEvent,
                         accounts::aRecoveryCodeWorksOnce,
                         () -> ownersKeepWhatTheyHold(release, owners, anybody, clock),
@@ -83,6 +85,7 @@ class ReleasedDataIT {
                         () -> theWinePackChecksAProduct(byRole));
             }
         }
+        files.keepTheirBytesAndOwners(home);
         if (hasFormat5(owners)) {
             new ReleasedNames(owners).theRowsHaveTheNewNames(home);
         }
@@ -137,12 +140,14 @@ class ReleasedDataIT {
         Release release = Release.named(name);
         Path home = release.unpack();
         ShiftedClock clock = clockOf(home, UPGRADED_AFTER);
+        ReleasedFiles files = ReleasedFiles.readFrom(home);
         try (RunningPlatform platform = start(home, clock)) {
             Caller anybody = new Caller(platform.url());
             ReleasedAccounts accounts = new ReleasedAccounts(anybody, release, clock);
             Map<String, Caller> byRole = accounts.signInWithPasswordsAndKeys();
             itsPacksRun(release, platform, anybody);
             answersAreTheSame(new ReleasedAnswers(anybody, release.contents()), byRole);
+            files.areServedUnchanged(anybody);
             // the first release had no owners and no second factors
             if (release.owners().isPresent()) {
                 accounts.aRecoveryCodeWorksOnce();
@@ -150,6 +155,7 @@ class ReleasedDataIT {
             }
             theWinePackChecksAProduct(byRole);
         }
+        files.keepTheirBytesAndOwners(home);
     }
 
     private static ShiftedClock clockOf(Path home, Duration pause) throws IOException {

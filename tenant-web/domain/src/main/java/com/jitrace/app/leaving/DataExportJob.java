@@ -5,12 +5,13 @@ import com.jitrace.app.goods.code.CodeExportJob;
 import com.jitrace.app.goods.media.MediaFile;
 import com.jitrace.app.goods.media.MediaFileFinder;
 import com.jitrace.app.goods.media.MediaFileQueries;
-import com.jitrace.app.goods.media.PictureRepository;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
 import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.organisation.job.PrivateResultFile;
 import com.jitrace.app.organisation.schema.TableCatalogue;
+import com.jitrace.app.organisation.storage.StoredFileKind;
+import com.jitrace.app.organisation.storage.StoredFileRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.IssuedCodeQueries;
@@ -19,6 +20,7 @@ import com.jitrace.chain.gateway.ChainGateway;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,7 +38,7 @@ class DataExportJob implements JobHandler {
     private final StaticSiteWriter staticSiteWriter;
     private final AdoptedBatchQueries adoptedBatchQueries;
     private final MediaFileQueries mediaFileQueries;
-    private final PictureRepository pictureRepository;
+    private final StoredFileRepository storedFileRepository;
     private final DataExportQueries dataExportQueries;
     private final TableExportQueries.Factory tableExportQueriesFactory;
     private final ItemHistoryQueries itemHistoryQueries;
@@ -53,7 +55,7 @@ class DataExportJob implements JobHandler {
             StaticSiteWriter staticSiteWriter,
             AdoptedBatchQueries adoptedBatchQueries,
             MediaFileQueries mediaFileQueries,
-            PictureRepository pictureRepository,
+            StoredFileRepository storedFileRepository,
             DataExportQueries dataExportQueries,
             TableExportQueries.Factory tableExportQueriesFactory,
             ItemHistoryQueries itemHistoryQueries,
@@ -70,7 +72,7 @@ class DataExportJob implements JobHandler {
         this.mediaFileFinder = mediaFileFinder;
         this.adoptedBatchQueries = adoptedBatchQueries;
         this.mediaFileQueries = mediaFileQueries;
-        this.pictureRepository = pictureRepository;
+        this.storedFileRepository = storedFileRepository;
         this.dataExportQueries = dataExportQueries;
         this.tableExportQueriesFactory = tableExportQueriesFactory;
         this.itemHistoryQueries = itemHistoryQueries;
@@ -127,24 +129,34 @@ class DataExportJob implements JobHandler {
     }
 
     private void writeFiles(OrganisationId own, ExportZip zip, boolean withSite) throws IOException {
-        for (String hash : databases.inTransaction(own, pictureRepository::hashes)) {
-            for (byte[] picture : databases.inTransaction(own, () -> pictureRepository.content(hash))) {
-                zip.file("files/" + hash + ".jpg").write(picture);
-                if (withSite) {
-                    zip.file("site/static/" + hash + ".jpg").write(picture);
-                }
-            }
-        }
+        // A file can have owners of several kinds, but a ZIP file takes each name only once.
+        Set<String> written = new HashSet<>();
         for (String hash : databases.inTransaction(own, mediaFileQueries::hashes)) {
             Optional<MediaFile> file = mediaFileFinder.find(own, hash);
             if (file.isPresent()) {
-                mediaFileFinder
-                        .content(own, file.get())
-                        .write(
-                                0,
-                                file.get().bytes() - 1,
-                                zip.file("files/" + hash + "."
-                                        + file.get().kind().ending()));
+                String name = "files/" + hash + "." + file.get().kind().ending();
+                written.add(name);
+                mediaFileFinder.content(own, file.get()).write(0, file.get().bytes() - 1, zip.file(name));
+            }
+        }
+        writeStored(own, zip, StoredFileKind.PICTURE, "files/%s.jpg", written);
+        writeStored(own, zip, StoredFileKind.CASE_PHOTO, "files/%s.jpg", written);
+        writeStored(own, zip, StoredFileKind.REPORT_PHOTO, "files/%s.jpg", written);
+        writeStored(own, zip, StoredFileKind.REPORT_VERDICT, "files/%s.json", written);
+        if (withSite) {
+            writeStored(own, zip, StoredFileKind.PICTURE, "site/static/%s.jpg", written);
+        }
+    }
+
+    /** Writes the files of a kind, except those that have been erased meanwhile. */
+    private void writeStored(
+            OrganisationId own, ExportZip zip, StoredFileKind kind, String nameFormat, Set<String> written)
+            throws IOException {
+        for (String hash : databases.inTransaction(own, () -> storedFileRepository.hashes(kind))) {
+            Optional<byte[]> content = databases.inTransaction(own, () -> storedFileRepository.read(hash));
+            String name = nameFormat.formatted(hash);
+            if (content.isPresent() && written.add(name)) {
+                zip.file(name).write(content.get());
             }
         }
     }

@@ -1,5 +1,6 @@
 package com.jitrace.app.leaving;
 
+import static org.apache.commons.codec.digest.DigestUtils.sha256Hex;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,6 +28,8 @@ import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.organisation.notification.UserNotificationReader;
 import com.jitrace.app.organisation.schema.TableCatalogue;
+import com.jitrace.app.organisation.storage.StoredFileKind;
+import com.jitrace.app.organisation.storage.StoredFileRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
@@ -45,6 +48,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
@@ -71,10 +75,9 @@ class LeavingIT {
                                     i / 7,
                                     "P" + i % 7)
                             .execute(session));
-            Sql.of(
-                            "INSERT INTO case_photo (alert_id, hash, content, added_at) VALUES (1, 'h', ?, 0)",
-                            new byte[] {-1, -40, -1})
-                    .execute(session);
+            Stream.of(StoredFileKind.PICTURE, StoredFileKind.CASE_PHOTO).forEach(kind -> store(kind, "shared"));
+            Stream.of(StoredFileKind.CASE_PHOTO, StoredFileKind.REPORT_PHOTO, StoredFileKind.REPORT_VERDICT)
+                    .forEach(kind -> store(kind, kind.name()));
             Sql.of("INSERT INTO item_check_sum (ref, item_index, checks, day_points) VALUES (?, 0, 1, 2.25)", ref)
                     .execute(session);
             return true;
@@ -101,7 +104,12 @@ class LeavingIT {
                 .hasSize(2_100)
                 .doesNotHaveDuplicates();
         assertThat(files.get("tables/item_check_sum.jsonl")).contains("\"day_points\":2.25", "\"checks\":1,");
-        assertThat(files.get("tables/case_photo.jsonl")).contains("\"content\":\"/9j/\"");
+        assertThat(files)
+                .containsEntry("files/" + sha256Hex("shared") + ".jpg", "shared")
+                .containsEntry("files/" + sha256Hex("CASE_PHOTO") + ".jpg", "CASE_PHOTO")
+                .containsEntry("files/" + sha256Hex("REPORT_PHOTO") + ".jpg", "REPORT_PHOTO")
+                .containsEntry("files/" + sha256Hex("REPORT_VERDICT") + ".json", "REPORT_VERDICT");
+        assertThat(files.get("tables/stored_file_owner.jsonl")).contains(sha256Hex("REPORT_VERDICT"));
         assertThat(files.get("codes/" + ref + ".csv")).hasLineCount(31).contains(code(ref));
         assertThat(files.getOrDefault("proofs/signed.jsonl", "")
                         .lines()
@@ -128,9 +136,9 @@ class LeavingIT {
         List<String> tables =
                 databases.of(TestOrganisation.brand(APPLICATION, "Tabled").id(), Sql.of("SHOW TABLES")::texts);
         String secrets = "organisation_key|party_key|serial_key|secret_link|webhook.*|idempotency|owner_.*|code_reader";
-        String asFiles = "picture|media_part|serial_block";
+        String asFiles = "picture|stored_file_part|serial_block";
         String derived = "epcis_(counter|term|entry|capture|fault|hold|movement|pending|step|submission|subscription)|"
-                + "rm_.*|code_tree|serial_(index|tree)|picture_small|receiving_gate_count|security_head|supply_link|media_space";
+                + "rm_.*|code_tree|serial_(index|tree)|receiving_gate_count|security_head|supply_link|media_space";
         String passing =
                 ".*history.*|flyway.*|archive_entry|channel_sum.*|event_.*|domain_event|job|notice|last_place|listed_partner|partner_lock|packing_(station|lock)|code_quota|code_read|outbox_lease|pack_cursor|read_model_rebuild|table_version|first_check|route_file|sent_proposal";
         assertThat(tables)
@@ -250,6 +258,10 @@ class LeavingIT {
                                 List.of(),
                                 new ReportedVerdict("en", "{}", new byte[0])))
                 .token();
+    }
+
+    private static void store(StoredFileKind kind, String content) {
+        APPLICATION.the(StoredFileRepository.class).add(kind, "1", content.getBytes(StandardCharsets.UTF_8));
     }
 
     private Map<String, String> files(TestOrganisation of, Role administrator) throws IOException {

@@ -10,6 +10,8 @@ import com.jitrace.app.consumer.report.ProblemReportRepository;
 import com.jitrace.app.goods.media.ReencodedPhoto;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.storage.StoredFileKind;
+import com.jitrace.app.organisation.storage.StoredFileRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -41,13 +43,18 @@ class CaseAttachmentRepository {
     private final Session session;
     private final AlertRepository alertRepository;
     private final ProblemReportRepository problemReportRepository;
+    private final StoredFileRepository storedFileRepository;
 
     @Inject
     CaseAttachmentRepository(
-            Session session, AlertRepository alertRepository, ProblemReportRepository problemReportRepository) {
+            Session session,
+            AlertRepository alertRepository,
+            ProblemReportRepository problemReportRepository,
+            StoredFileRepository storedFileRepository) {
         this.session = session;
         this.alertRepository = alertRepository;
         this.problemReportRepository = problemReportRepository;
+        this.storedFileRepository = storedFileRepository;
     }
 
     /** Whether the report has raised an alert. */
@@ -159,18 +166,18 @@ class CaseAttachmentRepository {
     }
 
     Optional<ReencodedPhoto> findPhoto(long id, String hash) {
-        return Sql.of("SELECT content FROM case_photo WHERE alert_id = ? AND hash = ?", id, Sql.ascii(hash))
-                .list(session, row -> new ReencodedPhoto(row.getBytes("content")))
-                .stream()
-                .findFirst();
+        return storedFileRepository
+                .find(StoredFileKind.CASE_PHOTO, Long.toString(id), hash)
+                .map(ReencodedPhoto::new);
     }
 
     List<String> photoHashes(long id) {
         return Sql.of("SELECT hash FROM case_photo WHERE alert_id = ?", id).texts(session);
     }
 
-    void insertPhoto(long id, String hash, byte[] jpeg, long now) {
-        Sql.of("INSERT INTO case_photo (alert_id, hash, content, added_at) VALUES (?, ?, ?, ?)", id, hash, jpeg, now)
+    void insertPhoto(long id, byte[] jpeg, long now) {
+        String hash = storedFileRepository.add(StoredFileKind.CASE_PHOTO, Long.toString(id), jpeg);
+        Sql.of("INSERT INTO case_photo (alert_id, hash, added_at) VALUES (?, ?, ?)", id, hash, now)
                 .execute(session);
     }
 

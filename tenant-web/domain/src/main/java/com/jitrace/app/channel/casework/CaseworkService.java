@@ -120,7 +120,7 @@ public class CaseworkService {
             } else if (stored.size() >= PHOTOS_MAX) {
                 return CaseStepResult.TOO_MANY_PHOTOS;
             }
-            caseAttachmentRepository.insertPhoto(id, hash, jpeg, unitOfWork.now());
+            caseAttachmentRepository.insertPhoto(id, jpeg, unitOfWork.now());
             add(id, AlertCaseActionKind.PHOTO, hash, caption);
             return CaseStepResult.DONE;
         }));

@@ -4,6 +4,8 @@ import com.jitrace.app.consumer.scananalysis.SourceNetwork;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
+import com.jitrace.app.organisation.storage.StoredFileKind;
+import com.jitrace.app.organisation.storage.StoredFileRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import jakarta.enterprise.context.Dependent;
@@ -21,10 +23,12 @@ public class ProblemReportRepository {
     private static final String NEWEST_FIRST = "r.reported_at DESC, r.id";
 
     private final Session session;
+    private final StoredFileRepository storedFileRepository;
 
     @Inject
-    ProblemReportRepository(Session session) {
+    ProblemReportRepository(Session session, StoredFileRepository storedFileRepository) {
         this.session = session;
+        this.storedFileRepository = storedFileRepository;
     }
 
     public List<ProblemReport> newest(Sql condition, int rowsMax) {
@@ -91,6 +95,8 @@ public class ProblemReportRepository {
         for (String table : List.of("report_photo", "report_answer")) {
             Sql.of("DELETE FROM " + table + " WHERE report_id IN (?)", ids).execute(session);
         }
+        storedFileRepository.release(StoredFileKind.REPORT_PHOTO, ids);
+        storedFileRepository.release(StoredFileKind.REPORT_VERDICT, ids);
         return open.stream().findFirst().map(first -> new ReportsClosedEvent(first, open.size(), now));
     }
 
@@ -121,13 +127,18 @@ public class ProblemReportRepository {
     }
 
     public ReportWithAttachments fileOf(ProblemReport report) {
+        String id = report.id();
+        byte[] bundle =
+                storedFileRepository.find(StoredFileKind.REPORT_VERDICT, id).orElse(new byte[0]);
         return new ReportWithAttachments(
                 report,
-                Optional.ofNullable(session.find(ReportVerdictSnapshot.class, report.id()))
-                        .map(ReportVerdictSnapshot::answered),
-                session.createQuery("from ReportPhoto p where p.reportId = :id order by p.id", ReportPhoto.class)
-                        .setParameter("id", report.id())
-                        .list());
+                Sql.of("SELECT language, words FROM report_answer WHERE report_id = ?", id)
+                        .first(
+                                session,
+                                row -> new ReportedVerdict(row.getString("language"), row.getString("words"), bundle)),
+                photoHashes(id).stream()
+                        .map(hash -> findPhoto(id, hash).orElseThrow())
+                        .toList());
     }
 
     public Optional<ProblemReport> find(String id) {
@@ -163,18 +174,14 @@ public class ProblemReportRepository {
     }
 
     List<String> photoHashes(String id) {
-        return session.createQuery(
-                        "select p.hash from ReportPhoto p where p.reportId = :id order by p.id", String.class)
-                .setParameter("id", id)
-                .list();
+        return Sql.of("SELECT hash FROM report_photo WHERE report_id = ? ORDER BY id", Sql.ascii(id))
+                .texts(session);
     }
 
     Optional<ReportPhoto> findPhoto(String id, String hash) {
-        return session.createQuery("from ReportPhoto p where p.reportId = :id and p.hash = :hash", ReportPhoto.class)
-                .setParameter("id", id)
-                .setParameter("hash", hash)
-                .setMaxResults(1)
-                .uniqueResultOptional();
+        return storedFileRepository
+                .find(StoredFileKind.REPORT_PHOTO, id, hash)
+                .map(jpeg -> new ReportPhoto(hash, jpeg));
     }
 
     /** The ids of those whose answer has yet to be sent to a contact. */
@@ -226,16 +233,29 @@ public class ProblemReportRepository {
         return newest(same, 1);
     }
 
+    /** Writes the row at once, because those of its verdict and photos refer to it. */
     void insert(ProblemReport problemReport) {
         session.persist(problemReport);
+        session.flush();
     }
 
-    void insert(ReportVerdictSnapshot reportAnswer) {
-        session.persist(reportAnswer);
+    void insertVerdict(String id, ReportedVerdict verdict) {
+        Sql.of(
+                        "INSERT INTO report_answer (report_id, language, words) VALUES (?, ?, ?)",
+                        id,
+                        verdict.language(),
+                        verdict.words())
+                .execute(session);
+        byte[] bundle = verdict.bundle();
+        if (bundle.length > 0) {
+            storedFileRepository.add(StoredFileKind.REPORT_VERDICT, id, bundle);
+        }
     }
 
-    void insert(ReportPhoto reportPhoto) {
-        session.persist(reportPhoto);
+    void insertPhoto(String id, byte[] jpeg) {
+        String hash = storedFileRepository.add(StoredFileKind.REPORT_PHOTO, id, jpeg);
+        Sql.of("INSERT INTO report_photo (report_id, hash) VALUES (?, ?)", id, hash)
+                .execute(session);
     }
 
     private static Sql condition(ProblemReportFilter filter) {

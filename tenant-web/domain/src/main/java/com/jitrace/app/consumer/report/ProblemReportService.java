@@ -11,7 +11,6 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.text.Language;
-import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
@@ -178,10 +177,9 @@ public class ProblemReportService {
         report.takeUp(hasRoom ? bytes : 0);
         problemReportRepository.insert(report);
         if (hasRoom) {
-            problemReportRepository.insert(new ReportVerdictSnapshot(report.id(), answered));
+            problemReportRepository.insertVerdict(report.id(), answered);
         }
-        photos.forEach(photo -> problemReportRepository.insert(
-                new ReportPhoto(report.id(), Hash.over(photo.jpeg()).hex(), photo.jpeg())));
+        photos.forEach(photo -> problemReportRepository.insertPhoto(report.id(), photo.jpeg()));
         eventPublisher.publish(
                 new ReportReceivedEvent(report.id(), report.words().kind().name()));
         return Optional.empty();
@@ -192,7 +190,7 @@ public class ProblemReportService {
         return keeper(subject, token).flatMap(id -> databases.inTransaction(id, () -> open(token)));
     }
 
-    /** The same with its photos and the verdict of that time. */
+    /** Finds the report with this token, with its photos and the verdict of that time. */
     public Optional<ReportWithAttachments> file(ProblemReport.Subject subject, String token) {
         return keeper(subject, token)
                 .flatMap(id -> databases.inTransaction(

@@ -5,6 +5,8 @@ import com.jitrace.app.organisation.background.HeartbeatWorker;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.grantor.AccessGrantorColumnQueries;
+import com.jitrace.app.organisation.storage.StoredFileKind;
+import com.jitrace.app.organisation.storage.StoredFileRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
@@ -24,12 +26,18 @@ public class IntegrationRouteRepository {
     private final Session session;
     private final WebNode webNode;
     private final HeartbeatWorker heartbeatWorker;
+    private final StoredFileRepository storedFileRepository;
 
     @Inject
-    IntegrationRouteRepository(Session session, WebNode webNode, HeartbeatWorker heartbeatWorker) {
+    IntegrationRouteRepository(
+            Session session,
+            WebNode webNode,
+            HeartbeatWorker heartbeatWorker,
+            StoredFileRepository storedFileRepository) {
         this.heartbeatWorker = heartbeatWorker;
         this.webNode = webNode;
         this.session = session;
+        this.storedFileRepository = storedFileRepository;
     }
 
     List<IntegrationRoute> all() {
@@ -84,6 +92,7 @@ public class IntegrationRouteRepository {
         for (String table : List.of("route_receipt", "route_file", "shop_order")) {
             Sql.of("DELETE FROM " + table + " WHERE route_id = ?", id).execute(session);
         }
+        storedFileRepository.release(StoredFileKind.ROUTE_FILE, List.of(id));
     }
 
     long firstDueAt() {

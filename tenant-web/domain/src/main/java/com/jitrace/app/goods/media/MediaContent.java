@@ -1,14 +1,12 @@
 package com.jitrace.app.goods.media;
 
+import static com.jitrace.app.organisation.storage.StoredFileRepository.PART_BYTES;
+
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 
 /** The content of a file, stored in parts of 1 MiB. Any range can be read, with one part in memory at a time. */
 public final class MediaContent {
-    /** Size of every part but the last one. Databases limit the size of a packet. */
-    static final int PART_BYTES = 1 << 20;
-
     private final long bytes;
     private final Parts parts;
 
@@ -17,23 +15,9 @@ public final class MediaContent {
         byte[] read(int part);
     }
 
-    /** Stores a part. */
-    interface Keeping {
-        void keep(int part, byte[] content);
-    }
-
     MediaContent(long bytes, Parts parts) {
         this.bytes = bytes;
         this.parts = parts;
-    }
-
-    /** Divides a stream into parts. */
-    static void divide(InputStream in, Keeping keeping) throws IOException {
-        byte[] content = in.readNBytes(PART_BYTES);
-        for (int part = 0; content.length > 0; part++) {
-            keeping.keep(part, content);
-            content = in.readNBytes(PART_BYTES);
-        }
     }
 
     public long bytes() {

@@ -5,7 +5,7 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
-/** An uploaded document or video, named by its SHA-256. Its content is in {@link MediaFileChunk}. */
+/** An uploaded document or video, named by its SHA-256. Its content is a stored file. */
 @Entity
 @Table(name = "media_file")
 public class MediaFile {

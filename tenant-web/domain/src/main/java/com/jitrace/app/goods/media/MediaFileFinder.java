@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.media;
 
+import com.jitrace.app.organisation.storage.StoredFileRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -18,17 +19,20 @@ public class MediaFileFinder {
     private final Clock clock;
     private final MediaFileQueries mediaFileQueries;
     private final MediaStorageUsageRepository mediaStorageUsageRepository;
+    private final StoredFileRepository storedFileRepository;
 
     @Inject
     MediaFileFinder(
             Databases databases,
             Clock clock,
             MediaFileQueries mediaFileQueries,
-            MediaStorageUsageRepository mediaStorageUsageRepository) {
+            MediaStorageUsageRepository mediaStorageUsageRepository,
+            StoredFileRepository storedFileRepository) {
         this.databases = databases;
         this.clock = clock;
         this.mediaFileQueries = mediaFileQueries;
         this.mediaStorageUsageRepository = mediaStorageUsageRepository;
+        this.storedFileRepository = storedFileRepository;
     }
 
     /** The documents and videos of an organisation, newest first. Attached pictures would push them out of the list. */
@@ -66,10 +70,9 @@ public class MediaFileFinder {
                 file.bytes(),
                 part -> databases.inTransaction(
                         organisation,
-                        () -> mediaFileQueries
-                                .findMediaPart(new MediaFileChunk.Id(file.hash(), part))
+                        () -> storedFileRepository
+                                .readPart(file.hash(), part)
                                 .orElseThrow(() -> new IllegalStateException(
-                                        "part " + part + " of a file is missing: " + file.hash()))
-                                .content()));
+                                        "part " + part + " of a file is missing: " + file.hash()))));
     }
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
-/** Finds an organisation's files and their parts. {@link MediaFileRepository} adds and deletes them. */
+/** Finds an organisation's files. {@link MediaFileRepository} adds and deletes them. */
 @Dependent
 public class MediaFileQueries {
 
@@ -47,10 +47,6 @@ public class MediaFileQueries {
                 .setParameter("picture", MediaKind.JPEG.mediaType())
                 .setMaxResults(rowsMax)
                 .list();
-    }
-
-    Optional<MediaFileChunk> findMediaPart(MediaFileChunk.Id id) {
-        return Optional.ofNullable(session.find(MediaFileChunk.class, id));
     }
 
     public List<String> hashes() {

@@ -2,12 +2,13 @@ package com.jitrace.app.goods.media;
 
 import com.jitrace.app.goods.media.kind.MediaKind;
 import com.jitrace.app.organisation.persistence.RowLocks;
+import com.jitrace.app.organisation.storage.StoredFileKind;
+import com.jitrace.app.organisation.storage.StoredFileRepository;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.List;
 import org.hibernate.Session;
 import org.hibernate.query.SelectionQuery;
 
@@ -21,11 +22,16 @@ class MediaFileRepository {
 
     private final Session session;
     private final MediaStorageUsageRepository mediaStorageUsageRepository;
+    private final StoredFileRepository storedFileRepository;
 
     @Inject
-    MediaFileRepository(Session session, MediaStorageUsageRepository mediaStorageUsageRepository) {
+    MediaFileRepository(
+            Session session,
+            MediaStorageUsageRepository mediaStorageUsageRepository,
+            StoredFileRepository storedFileRepository) {
         this.session = session;
         this.mediaStorageUsageRepository = mediaStorageUsageRepository;
+        this.storedFileRepository = storedFileRepository;
     }
 
     /**
@@ -50,16 +56,7 @@ class MediaFileRepository {
         }
         session.persist(new MediaFile(item.hash(), item.kind(), item.bytes(), item.by(), now));
         session.flush();
-        try {
-            MediaContent.divide(content, (number, part) -> {
-                MediaFileChunk row = new MediaFileChunk(new MediaFileChunk.Id(item.hash(), number), part);
-                session.persist(row);
-                session.flush();
-                session.detach(row);
-            });
-        } catch (IOException e) {
-            throw new UncheckedIOException("a file cannot be read again", e);
-        }
+        storedFileRepository.add(StoredFileKind.MEDIA_FILE, item.hash(), item.hash(), content);
         space.add(item.bytes());
         return true;
     }
@@ -74,9 +71,7 @@ class MediaFileRepository {
                 .setMaxResults(FORGOTTEN_AT_ONCE_MAX);
         // the lock keeps a transaction that is just now referring to one of the files from running in between
         RowLocks.lockAll(session, MediaFile.class, unused).forEach(file -> {
-            session.createMutationQuery("delete from MediaFileChunk p where p.id.hash = :hash")
-                    .setParameter("hash", file.hash())
-                    .executeUpdate();
+            storedFileRepository.release(StoredFileKind.MEDIA_FILE, List.of(file.hash()));
             session.remove(file);
             space.free(file.bytes());
         });

@@ -22,10 +22,6 @@ class MediaStorageUsageRepository {
                 .orElseThrow();
     }
 
-    void flush() {
-        session.flush();
-    }
-
     long usedBytes() {
         return Optional.ofNullable(session.find(MediaStorageUsage.class, MediaStorageUsage.ROW))
                 .map(MediaStorageUsage::bytes)

@@ -17,9 +17,7 @@ class MediaTables implements TableOwner {
                         // The names end before their files can, which stay a day longer if nothing refers to them.
                         .deletedAfter(MediaFileRepository.UNNAMED_MAX.minusDays(1), "created_at"),
                 DatabaseTable.ofOrganisation("media_file").exported(),
-                DatabaseTable.ofOrganisation("media_part"),
                 DatabaseTable.ofOrganisation("media_space"),
-                DatabaseTable.ofOrganisation("picture"),
-                DatabaseTable.ofOrganisation("picture_small"));
+                DatabaseTable.ofOrganisation("picture"));
     }
 }

@@ -3,11 +3,9 @@ package com.jitrace.app.goods.media;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import java.util.List;
-import java.util.Optional;
 import org.hibernate.Session;
 
-/** Reads and writes the tables {@code picture_small} and {@code picture} in the open database. */
+/** Reads and writes the table {@code picture} in the open database. */
 @Dependent
 public class PictureRepository {
 
@@ -24,27 +22,15 @@ public class PictureRepository {
                 .contains(hash);
     }
 
-    Optional<Picture> find(String id) {
-        return Optional.ofNullable(session.find(Picture.class, id));
-    }
-
-    void insert(Picture picture) {
-        session.persist(picture);
-    }
-
-    void insert(PictureThumbnail smallPicture) {
-        session.persist(smallPicture);
-    }
-
-    Optional<PictureThumbnail> findSmallPicture(String id) {
-        return Optional.ofNullable(session.find(PictureThumbnail.class, id));
-    }
-
-    public List<String> hashes() {
-        return Sql.of("SELECT hash FROM picture").texts(session);
-    }
-
-    public List<byte[]> content(String hash) {
-        return Sql.of("SELECT content FROM picture WHERE hash = ?", hash).list(session, row -> row.getBytes("content"));
+    /** Records a picture whose content is a stored file. */
+    void insert(String hash, ReencodedPicture picture, String addedBy, long now) {
+        Sql.of(
+                        "INSERT INTO picture (hash, width, height, added_by, added_at) VALUES (?, ?, ?, ?, ?)",
+                        hash,
+                        picture.width(),
+                        picture.height(),
+                        addedBy,
+                        now)
+                .execute(session);
     }
 }

@@ -4,12 +4,13 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.storage.StoredFileKind;
+import com.jitrace.app.organisation.storage.StoredFileRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.PersistenceException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,9 @@ import java.util.Optional;
 /** Stores a brand's pictures in the brand's own database, so that they can be exported and deleted with it. */
 @ApplicationScoped
 public class PictureService {
-    /** Largest upload, bytes. */
+    /** The media type of every stored picture. */
+    public static final String MEDIA_TYPE = "image/jpeg";
+
     public static final int UPLOAD_BYTES_MAX = ReencodedPicture.UPLOAD_BYTES_MAX;
 
     /** For all pictures of a brand, as they are stored; their small versions are not counted. */
@@ -39,6 +42,7 @@ public class PictureService {
     private final Clock clock;
     private final MediaStorageUsageRepository mediaStorageUsageRepository;
     private final PictureRepository pictureRepository;
+    private final StoredFileRepository storedFileRepository;
 
     @Inject
     PictureService(
@@ -46,12 +50,14 @@ public class PictureService {
             CurrentUser user,
             Clock clock,
             MediaStorageUsageRepository mediaStorageUsageRepository,
-            PictureRepository pictureRepository) {
+            PictureRepository pictureRepository,
+            StoredFileRepository storedFileRepository) {
         this.databases = databases;
         this.user = user;
         this.clock = clock;
         this.mediaStorageUsageRepository = mediaStorageUsageRepository;
         this.pictureRepository = pictureRepository;
+        this.storedFileRepository = storedFileRepository;
     }
 
     /** Stores an uploaded picture. */
@@ -62,48 +68,44 @@ public class PictureService {
         if (redrawn.isEmpty()) {
             return new NotTaken();
         }
-        String hash = Hash.over(redrawn.get().jpeg()).hex();
-        PictureThumbnail small =
-                new PictureThumbnail(hash, ReencodedPicture.small(redrawn.get().jpeg()));
+        byte[] jpeg = redrawn.get().jpeg();
+        String hash = Hash.over(jpeg).hex();
+        byte[] small = ReencodedPicture.small(jpeg);
         return databases.inTransaction(who.organisation(), () -> {
             MediaStorageUsage space = mediaStorageUsageRepository.lock();
-            if (pictureRepository.find(hash).isEmpty()) {
-                if (!space.addPicture(redrawn.get().jpeg().length)) {
+            if (!pictureRepository.exists(hash)) {
+                if (!space.addPicture(jpeg.length)) {
                     return new NoSpace();
                 }
-                pictureRepository.insert(new Picture(hash, redrawn.get(), who.accountId(), clock.millis()));
-                mediaStorageUsageRepository.flush();
-                pictureRepository.insert(small);
+                pictureRepository.insert(hash, redrawn.get(), who.accountId(), clock.millis());
+                storedFileRepository.add(StoredFileKind.PICTURE, hash, jpeg);
+                storedFileRepository.add(StoredFileKind.THUMBNAIL, hash, small);
             }
             return new Taken(hash);
         });
     }
 
-    public Optional<Picture> find(OrganisationId organisation, String hash) {
-        return databases.inTransaction(organisation, () -> pictureRepository.find(hash));
+    /** Reads the JPEG with this SHA-256. */
+    public Optional<byte[]> find(OrganisationId organisation, String hash) {
+        return databases.inTransaction(organisation, () -> storedFileRepository.find(StoredFileKind.PICTURE, hash));
     }
 
-    /** The smaller version of a picture, a JPEG. It is created at the first request if it does not exist yet. */
+    /** Reads the smaller version of a picture, a JPEG. It is created at the first request if it does not exist yet. */
     public Optional<byte[]> small(OrganisationId organisation, String hash) {
-        Optional<byte[]> known = databases.inTransaction(
-                organisation, () -> pictureRepository.findSmallPicture(hash).map(PictureThumbnail::content));
-        return known.isPresent() ? known : find(organisation, hash).map(picture -> make(organisation, picture));
+        return databases
+                .inTransaction(organisation, () -> storedFileRepository.find(StoredFileKind.THUMBNAIL, hash))
+                .or(() -> find(organisation, hash).map(picture -> makeSmall(organisation, picture)));
     }
 
-    private byte[] make(OrganisationId organisation, Picture picture) {
-        byte[] small = ReencodedPicture.small(picture.content());
-        try {
-            return databases.inTransaction(organisation, () -> {
-                pictureRepository.insert(new PictureThumbnail(picture.hash(), small));
-                return small;
-            });
-        } catch (PersistenceException somebodyElseJustDid) {
-            return small;
-        }
+    private byte[] makeSmall(OrganisationId organisation, byte[] picture) {
+        String hash = Hash.over(picture).hex();
+        byte[] small = ReencodedPicture.small(picture);
+        databases.inTransaction(organisation, () -> storedFileRepository.add(StoredFileKind.THUMBNAIL, hash, small));
+        return small;
     }
 
     /** Whether all of these pictures are in the session's database. */
     public boolean has(List<String> hashes) {
-        return hashes.stream().allMatch(hash -> pictureRepository.find(hash).isPresent());
+        return hashes.stream().allMatch(pictureRepository::exists);
     }
 }

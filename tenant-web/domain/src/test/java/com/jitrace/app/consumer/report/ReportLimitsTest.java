@@ -79,12 +79,24 @@ class ReportLimitsTest {
                         brand.id(),
                         Sql.of("SELECT report_id FROM report_photo UNION SELECT report_id FROM report_answer")::texts))
                 .containsExactly(find(open).id());
+        assertThat(problemReportService.file(subject(0), open).orElseThrow().photos())
+                .as("the photo that the erased reports had too")
+                .hasSize(1);
         assertThat(find(open).contact()).isNotEmpty();
         brand.leave();
         runDueChore();
         assertThat(find(open).contact()).isEmpty();
         assertThat(problemReportService.reach(subject(0), open, "again", Language.ENGLISH))
                 .isFalse();
+        assertThat(storedFiles()).as("a photo and a verdict").hasSize(2);
+        assertThat(problemReportService.erase(subject(0), open)).isTrue();
+        assertThat(storedFiles()).isEmpty();
+    }
+
+    private List<String> storedFiles() {
+        return databases.of(
+                brand.id(),
+                Sql.of("SELECT hash FROM stored_file_part UNION SELECT hash FROM stored_file_owner")::texts);
     }
 
     private void runDueChore() {
@@ -116,7 +128,7 @@ class ReportLimitsTest {
                 subject(item),
                 new ProblemReportDescription(ProblemReportKind.COPIED, "Twice", "Market", "DE-HH", "Hamburg"),
                 photos,
-                new ReportedVerdict("en", "{}", new byte[0]));
+                new ReportedVerdict("en", "{}", new byte[] {1}));
     }
 
     private ProblemReport.Subject subject(int item) {

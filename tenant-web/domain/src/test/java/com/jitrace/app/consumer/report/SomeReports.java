@@ -26,8 +26,7 @@ public final class SomeReports {
                 report,
                 answered,
                 jpegs.stream()
-                        .map(jpeg ->
-                                new ReportPhoto(report.id(), Hash.over(jpeg).hex(), jpeg))
+                        .map(jpeg -> new ReportPhoto(Hash.over(jpeg).hex(), jpeg))
                         .toList());
     }
 }

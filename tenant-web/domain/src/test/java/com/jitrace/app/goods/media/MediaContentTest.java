@@ -3,6 +3,7 @@ package com.jitrace.app.goods.media;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.jitrace.app.organisation.storage.StoredFileRepository;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -13,20 +14,11 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class MediaContentTest {
-    private static final int PART = MediaContent.PART_BYTES;
+    private static final int PART = StoredFileRepository.PART_BYTES;
     private static final byte[] WHOLE = new byte[2 * PART + 12_345];
 
     static {
         new Random(12).nextBytes(WHOLE);
-    }
-
-    @Test
-    void aFileIsDividedIntoPartsOfOneSizeAndTheRest() throws IOException {
-        assertThat(parts(WHOLE)).extracting(part -> part.length).containsExactly(PART, PART, 12_345);
-        assertThat(parts(Arrays.copyOf(WHOLE, PART)))
-                .extracting(part -> part.length)
-                .containsExactly(PART);
-        assertThat(parts(new byte[0])).isEmpty();
     }
 
     @Test
@@ -65,7 +57,7 @@ class MediaContentTest {
     }
 
     @Test
-    void whatLiesOutsideOrIsNotWholeIsNeverGivenOut() throws IOException {
+    void whatLiesOutsideOrIsNotWholeIsNeverGivenOut() {
         MediaContent content = content(WHOLE);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         assertThatThrownBy(() -> content.write(0, WHOLE.length, out)).isInstanceOf(IllegalArgumentException.class);
@@ -91,16 +83,15 @@ class MediaContentTest {
         }
     }
 
-    private static MediaContent content(byte[] whole) throws IOException {
+    private static MediaContent content(byte[] whole) {
         return new MediaContent(whole.length, parts(whole)::get);
     }
 
-    private static List<byte[]> parts(byte[] whole) throws IOException {
+    private static List<byte[]> parts(byte[] whole) {
         List<byte[]> parts = new ArrayList<>();
-        MediaContent.divide(new ByteArrayInputStream(whole), (number, content) -> {
-            assertThat(number).isEqualTo(parts.size());
-            parts.add(content);
-        });
+        for (int from = 0; from < whole.length; from += PART) {
+            parts.add(Arrays.copyOfRange(whole, from, Math.min(whole.length, from + PART)));
+        }
         return parts;
     }
 }

@@ -21,7 +21,8 @@ class PictureServiceTest {
     void aFullSpaceTakesOnlyThePicturesThatItHasAlready() throws IOException {
         PictureService.Taking first = take(40);
         application.the(Databases.class).of(brand.id(), session -> {
-            long stored = Sql.of("SELECT LENGTH(content) FROM picture").number(session);
+            long stored = Sql.of("SELECT LENGTH(content) FROM picture JOIN stored_file_part USING (hash)")
+                    .number(session);
             Sql.of("UPDATE media_space SET picture_bytes = picture_bytes + ?", PictureService.SPACE_BYTES_MAX - stored)
                     .execute(session);
             return true;

@@ -3,7 +3,6 @@ package com.jitrace.app.web.publicpage;
 import com.jitrace.app.consumer.pagefact.PublicItemFileService;
 import com.jitrace.app.goods.media.MediaFile;
 import com.jitrace.app.goods.media.MediaFileFinder;
-import com.jitrace.app.goods.media.Picture;
 import com.jitrace.app.goods.media.PictureService;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
@@ -66,7 +65,7 @@ public class MediaServlet extends HttpServlet {
         }
     }
 
-    /** The same without reading the content. */
+    /** Answers with the headers of a GET. */
     @Override
     protected void doHead(HttpServletRequest request, HttpServletResponse response) throws IOException {
         doGet(request, response);
@@ -104,13 +103,12 @@ public class MediaServlet extends HttpServlet {
     private boolean isPictureGiven(OrganisationId brand, Matcher path, HttpServletResponse response)
             throws IOException {
         boolean small = path.group(3) != null;
-        Optional<byte[]> content = small
-                ? pictureService.small(brand, path.group(2))
-                : pictureService.find(brand, path.group(2)).map(Picture::content);
+        Optional<byte[]> content =
+                small ? pictureService.small(brand, path.group(2)) : pictureService.find(brand, path.group(2));
         if (content.isPresent()) {
             response.setHeader("Cache-Control", FOR_EVER);
             response.setHeader("ETag", "\"" + path.group(2) + (small ? SMALL : "") + "\"");
-            response.setContentType(Picture.MEDIA_TYPE);
+            response.setContentType(PictureService.MEDIA_TYPE);
             response.setContentLength(content.get().length);
             response.getOutputStream().write(content.get());
         }

@@ -1,6 +1,5 @@
 package com.jitrace.app.web.console.catalogue;
 
-import com.jitrace.app.goods.media.Picture;
 import com.jitrace.app.goods.media.PictureService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import jakarta.inject.Inject;
@@ -30,14 +29,14 @@ public class PictureServlet extends HttpServlet {
 
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        Optional<Picture> picture = Optional.ofNullable(request.getParameter("hash"))
+        Optional<byte[]> picture = Optional.ofNullable(request.getParameter("hash"))
                 .flatMap(hash -> pictureService.find(user.required().organisation(), hash));
         if (picture.isEmpty()) {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);
             return;
         }
-        byte[] content = picture.get().content();
-        response.setContentType(Picture.MEDIA_TYPE);
+        byte[] content = picture.get();
+        response.setContentType(PictureService.MEDIA_TYPE);
         response.setContentLength(content.length);
         response.getOutputStream().write(content);
     }

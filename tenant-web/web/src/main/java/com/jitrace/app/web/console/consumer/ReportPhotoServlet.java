@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.consumer;
 
 import com.jitrace.app.consumer.report.ProblemReportHandlingService;
 import com.jitrace.app.consumer.report.ReportPhoto;
-import com.jitrace.app.goods.media.Picture;
+import com.jitrace.app.goods.media.PictureService;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
@@ -33,7 +33,7 @@ public class ReportPhotoServlet extends HttpServlet {
             return;
         }
         byte[] content = photo.get().content();
-        response.setContentType(Picture.MEDIA_TYPE);
+        response.setContentType(PictureService.MEDIA_TYPE);
         response.setContentLength(content.length);
         response.getOutputStream().write(content);
     }

@@ -10,6 +10,9 @@ import com.jitrace.app.web.testing.TestBrand;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import java.awt.image.BufferedImage;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.regex.Pattern;
 import javax.imageio.ImageIO;
@@ -94,8 +97,16 @@ class ShopCatalogueIT {
                         .map(hash -> TestApplication.running()
                                 .the(PictureService.class)
                                 .find(BRAND.organisation.id(), hash)
-                                .orElseThrow()
-                                .width())
+                                .orElseThrow())
+                        .map(ShopCatalogueIT::width)
                         .toList();
+    }
+
+    private static int width(byte[] jpeg) {
+        try {
+            return ImageIO.read(new ByteArrayInputStream(jpeg)).getWidth();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }
