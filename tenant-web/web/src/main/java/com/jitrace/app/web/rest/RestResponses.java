@@ -2,6 +2,7 @@ package com.jitrace.app.web.rest;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.ScannedLabelText;
+import com.jitrace.app.goods.outcome.IndustryPackFindingResponse;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.organisation.idempotency.IdempotentAnswer;

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest;
 
+import com.jitrace.app.goods.outcome.IndustryPackFindingResponse;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;

@@ -18,6 +18,7 @@ import com.jitrace.app.consumer.verification.VerdictJson;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductMediaLink;
+import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.supply.assembly.PublicPartView;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -338,8 +339,14 @@ class ItemPageTest {
         PublicPartView cells = part("Cell", 96, TIME, PublicPartView.Maker.SUPPLIER, PublicPartView.Condition.HELD);
         assertThat(VerdictJson.of(withInside(List.of(cells)), Optional.empty(), Language.ENGLISH)
                         .getJsonArray("inside"))
-                .hasToString("[{\"name\":\"Cell\",\"pieces\":96,\"firstBuiltIn\":" + TIME + ",\"lastBuiltIn\":" + TIME
-                        + ",\"maker\":\"SUPPLIER\",\"condition\":\"HELD\"}]");
+                .containsExactly(JsonFactory.object()
+                        .add("name", "Cell")
+                        .add("pieces", 96)
+                        .add("firstBuiltIn", TIME)
+                        .add("lastBuiltIn", TIME)
+                        .add("maker", "SUPPLIER")
+                        .add("condition", "HELD")
+                        .build());
         assertThat(VerdictJson.of(withInside(List.of()), Optional.empty(), Language.ENGLISH))
                 .doesNotContainKey("inside");
     }

@@ -2,13 +2,13 @@ package com.jitrace.app.web.rest.assembly;
 
 import com.jitrace.app.extension.BrandOwnRulePack;
 import com.jitrace.app.goods.movement.MovementRuleResult;
+import com.jitrace.app.goods.outcome.IndustryPackFindingResponse;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.assembly.FinalInspectionService;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.rest.IndustryPackFindingResponse;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.RequiredApiScope;

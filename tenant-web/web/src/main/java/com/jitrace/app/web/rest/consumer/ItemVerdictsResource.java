@@ -7,6 +7,7 @@ import com.jitrace.app.consumer.verification.ProvableVerdict;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictJson;
 import com.jitrace.app.consumer.verification.VerdictProofBuilder;
+import com.jitrace.app.consumer.verification.VerdictResponse;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.rest.consumer;
 
 import com.jitrace.app.consumer.ownership.OwnerRequestRefusalReason;
+import com.jitrace.app.consumer.verification.ItemOwnerResponse;
 import com.jitrace.app.consumer.verification.VerdictState;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,8 @@
 package com.jitrace.app.web.rest.description;
 
+import com.jitrace.app.consumer.verification.ItemOwnerResponse;
+import com.jitrace.app.consumer.verification.VerdictResponse;
+import com.jitrace.app.goods.outcome.IndustryPackFindingResponse;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.security.operation.RestOperation;
 import jakarta.ws.rs.Consumes;
@@ -30,6 +33,10 @@ public final class OpenApiFilter implements OASFilter {
     private static final String IDEMPOTENCY = "IdempotencyKey";
     /** Resources take these parameters as texts, so that a wrong one is answered with its name. */
     private static final Set<String> WHOLE_NUMBERS = Set.of("limit", "offset", "page", "days", "after");
+    /** These records are in the domain module, because reports and certificates keep the verdict too. */
+    private static final List<Class<?>> DOMAIN_BODIES =
+            List.of(VerdictResponse.class, ItemOwnerResponse.class, IndustryPackFindingResponse.class);
+
     /** In the order of the description. */
     private static final List<Area> AREAS = List.of(
             new Area("catalogue", "Products", "guide/console.md#products"),
@@ -92,7 +99,10 @@ public final class OpenApiFilter implements OASFilter {
     public void filterOpenAPI(OpenAPI api) {
         List<Class<?>> classes = CompiledClasses.all();
         Components components = api.getComponents();
-        components.setSchemas(new OpenApiRecordSchemaAdjuster(components.getSchemas(), classes).completed());
+        List<Class<?>> bodies = Stream.concat(
+                        classes.stream(), DOMAIN_BODIES.stream().flatMap(body -> Stream.of(body.getNestMembers())))
+                .toList();
+        components.setSchemas(new OpenApiRecordSchemaAdjuster(components.getSchemas(), bodies).completed());
         ProblemResponses.define(components);
         defineCommonParts(components);
         List<Tag> declared = api.getTags();

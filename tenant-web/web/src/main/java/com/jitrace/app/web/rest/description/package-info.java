@@ -4,7 +4,7 @@
  *
  * <p>REST request and response bodies are Java records. {@code RequestBodyBinder} validates and binds them,
  * {@code JsonResponseFilter} writes them, and the build generates the OpenAPI description from them with SmallRye and
- * {@code OpenApiFilter}. The exception is the JSON of verdicts and owners' items: the domain module writes it,
+ * {@code OpenApiFilter}. The exception is the JSON of owners' items: the domain module writes it,
  * because pages and certificates use it too. A test checks that it matches its records.
  */
 @NullMarked

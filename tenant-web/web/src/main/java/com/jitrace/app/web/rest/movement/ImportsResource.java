@@ -2,6 +2,7 @@ package com.jitrace.app.web.rest.movement;
 
 import com.jitrace.app.goods.fileimport.MovementImportService;
 import com.jitrace.app.goods.fileimport.MovementImporter;
+import com.jitrace.app.goods.outcome.IndustryPackFindingResponse;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -13,7 +14,6 @@ import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.ImportArchiveParameter;
 import com.jitrace.app.web.rest.ImportColumnParameters;
-import com.jitrace.app.web.rest.IndustryPackFindingResponse;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.RequestBodySizeLimit;

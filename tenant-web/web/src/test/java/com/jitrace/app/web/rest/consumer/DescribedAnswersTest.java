@@ -12,9 +12,7 @@ import com.jitrace.app.consumer.unsealing.SealStatus;
 import com.jitrace.app.consumer.verification.ExpectedLabelContent;
 import com.jitrace.app.consumer.verification.PackVerdictReasons;
 import com.jitrace.app.consumer.verification.PlaceComparison;
-import com.jitrace.app.consumer.verification.SampleVerdicts;
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.consumer.verification.VerdictJson;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.extension.BrandOwnRulePack;
 import com.jitrace.app.extension.PackFinding;
@@ -54,23 +52,6 @@ class DescribedAnswersTest {
             new Gtin("09506000134352"),
             0,
             1);
-
-    @Test
-    void theVerdictIsDescribed() {
-        AnswerDescription description = new AnswerDescription(VerdictResponse.class);
-        description.check(VerdictJson.of(withEverything(), Optional.empty(), Language.ENGLISH));
-        SampleVerdicts.Subject nothing =
-                new SampleVerdicts.Subject("", "", Optional.empty(), Optional.empty(), List.of());
-        description.check(VerdictJson.of(
-                SampleVerdicts.of(VerdictState.UNKNOWN, nothing, NOW), Optional.empty(), Language.ENGLISH));
-        // a proof needs a chain, which OwnersRestIT has; AdoptedSerialsIT has serials, PartnerStepsIT steps for dealers
-        assertThat(description.neverSeen())
-                .containsExactlyInAnyOrder(
-                        "VerdictResponse.possibleRecalls",
-                        "VerdictResponse.journey[].means",
-                        "VerdictResponse.proof",
-                        "VerdictResponse.serial");
-    }
 
     @Test
     void theItemForOwnersIsDescribed() {

@@ -32,11 +32,11 @@ class OwnersRestIT {
     private static final ApiClient PHONE = ApiClient.VISITOR;
 
     @Test
-    void theVerdictIsAsDescribedAndAReportReachesTheBrand() {
+    void theVerdictHasItsProofAndAReportReachesTheBrand() {
         JsonObject verdict = PHONE.post(path(0, "checks"), Body.of("city", "Kassel"))
                 .expect(200)
                 .object();
-        new AnswerDescription(VerdictResponse.class).check(verdict).check(BAGS.verdict(0));
+
         assertThat(verdict).containsKey("proof");
         assertThat(PHONE.post(path(0, "checks"), Body.EMPTY).problem(400)).isEqualTo("FIELD_MISSING");
         assertThat(PHONE.get("items/123/" + BAGS.code(0)).problem(400)).isEqualTo("GTIN");

@@ -1,9 +1,9 @@
-package com.jitrace.app.web.rest.consumer;
+package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.sync.readmodel.ItemOwnership;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** Describes what {@link VerdictJson#owner} writes. */
 @Schema(name = "ItemOwner", description = "What the signed record says of an item's owner")
 public record ItemOwnerResponse(
         @Schema(description = "An Ed25519 public key, in base64")
@@ -29,6 +29,18 @@ public record ItemOwnerResponse(
         boolean disputed,
 
         Optional<AnnouncedOwnerKey> recovery) {
+
+    static ItemOwnerResponse of(ItemOwnership owner) {
+        return new ItemOwnerResponse(
+                owner.key(),
+                owner.since().entry(),
+                owner.since().blockTime(),
+                owner.certificate(),
+                owner.stolen(),
+                owner.registration().backing(),
+                owner.registration().disputedAt().isPresent(),
+                owner.recovery().map(recovery -> new AnnouncedOwnerKey(recovery.key(), recovery.from())));
+    }
 
     @Schema(description = "The new key that the brand has announced")
     public record AnnouncedOwnerKey(

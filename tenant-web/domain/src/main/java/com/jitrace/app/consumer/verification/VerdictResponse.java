@@ -1,20 +1,30 @@
-package com.jitrace.app.web.rest.consumer;
+package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.consumer.verification.VerdictState;
-import com.jitrace.app.consumer.verification.VerdictWording;
+import com.jitrace.app.consumer.pagefact.PublishedItemFact;
+import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.catalogue.ProductMediaLink;
+import com.jitrace.app.goods.lot.LotDates;
+import com.jitrace.app.goods.outcome.IndustryPackFindingResponse;
 import com.jitrace.app.supply.assembly.PublicPartView;
-import com.jitrace.app.web.rest.IndustryPackFindingResponse;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.MovementOnBehalfDetector;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import jakarta.json.JsonObject;
+import jakarta.json.bind.annotation.JsonbPropertyOrder;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** Describes what {@link VerdictJson} writes, which is also the verifier's file in reports and certificates. A test holds the two equal. */
+/** The verdict as programs read it, and as reports and certificates keep it for the verifier. {@link VerdictJson} serialises it. */
 @Schema(
         name = "VerdictAnswer",
         description = "The answer to a check of a code. Apart from the place, it is the same for everybody.")
+@JsonbPropertyOrder({"state", "assessment", "headline"})
 public record VerdictResponse(
         @Schema(description = "The first of the states that applies; UNAVAILABLE says nothing about the code")
         VerdictState state,
@@ -90,6 +100,61 @@ public record VerdictResponse(
                         "Lets anybody check the answer against the chain (docs/spec/proof.md); left out when there is none")
         Optional<JsonObject> proof) {
 
+    static VerdictResponse withoutProof(Verdict verdict, Language language) {
+        Texts texts = Texts.in(language);
+        VerdictWording wording = new VerdictWording(verdict, texts);
+        return new VerdictResponse(
+                verdict.state(),
+                wording.assessment(),
+                wording.recorded(),
+                verdict.reference(),
+                verdict.code(),
+                verdict.brand(),
+                verdict.item().map(item -> item.gtin().value()),
+                verdict.item().map(item -> item.ref() + "/" + item.index()),
+                verdict.product().map(sheet -> VerdictProduct.of(sheet, verdict)),
+                verdict.label().asReleased().map(VerdictEarlierProduct::of),
+                unlessEmpty(verdict.standing().lot())
+                        .map(lot -> VerdictLot.of(lot, verdict.label().days())),
+                verdict.reasons().stream().map(VerdictReason::of).toList(),
+                unlessEmpty(
+                        verdict.packs().findings(),
+                        finding -> new IndustryPackFindingResponse(
+                                finding.pack(), finding.severity(), finding.code(), finding.in(texts))),
+                unlessEmpty(verdict.packs().facts(), fact -> VerdictFact.of(fact, texts)),
+                VerdictStep.allOf(verdict),
+                unlessEmpty(verdict.inside(), VerdictPart::of),
+                verdict.sale().map(VerdictSale::of),
+                unlessEmpty(verdict.place()).map(place -> VerdictPlace.of(verdict.comparison())),
+                verdict.recall().map(VerdictRecall::of),
+                verdict.isGuessable() ? Optional.empty() : unlessEmpty(verdict.serial()),
+                verdict.isGuessable()
+                        ? Optional.of(verdict.label().possibleRecalls().stream()
+                                .map(VerdictRecall::of)
+                                .toList())
+                        : Optional.empty(),
+                verdict.owner().map(ItemOwnerResponse::of),
+                VerdictChecks.of(verdict.standing()),
+                verdict.record().waiting(),
+                verdict.record().checkedAt(),
+                new VerdictRecord(verdict.record().height(), verdict.record().blockTime()),
+                Optional.empty());
+    }
+
+    private static Optional<String> unlessEmpty(String text) {
+        return text.isEmpty() ? Optional.empty() : Optional.of(text);
+    }
+
+    private static <T, R> Optional<List<R>> unlessEmpty(List<T> values, Function<T, R> response) {
+        return values.isEmpty()
+                ? Optional.empty()
+                : Optional.of(values.stream().map(response).toList());
+    }
+
+    private static Optional<Boolean> onlyIfTrue(boolean flag) {
+        return flag ? Optional.of(true) : Optional.empty();
+    }
+
     @Schema(description = "The brand's product data in its own words, whatever the language asked for")
     public record VerdictProduct(
             String name,
@@ -98,13 +163,41 @@ public record VerdictResponse(
             @Schema(description = "Values by pack.attribute")
             Map<String, String> attributes,
 
-            @Schema(description = "Documents and videos") List<VerdictMedia> media) {}
+            @Schema(description = "Documents and videos") List<VerdictMedia> media) {
 
-    public record VerdictEarlierProduct(String name, String description, Map<String, String> attributes) {}
+        static VerdictProduct of(ProductData sheet, Verdict verdict) {
+            return new VerdictProduct(
+                    sheet.name(),
+                    sheet.description(),
+                    sheet.published().attributes(),
+                    verdict.item()
+                            .map(item -> sheet.media().stream()
+                                    .map(file -> VerdictMedia.of(file, item.ref()))
+                                    .toList())
+                            .orElse(List.of()));
+        }
+    }
+
+    public record VerdictEarlierProduct(String name, String description, Map<String, String> attributes) {
+
+        static VerdictEarlierProduct of(ProductData sheet) {
+            return new VerdictEarlierProduct(
+                    sheet.name(), sheet.description(), sheet.published().attributes());
+        }
+    }
 
     @Schema(description = "The item's production lot; days are like 2026-12-24")
     public record VerdictLot(
-            String label, Optional<String> made, Optional<String> expires, Optional<String> bestBefore) {}
+            String label, Optional<String> made, Optional<String> expires, Optional<String> bestBefore) {
+
+        static VerdictLot of(String label, LotDates days) {
+            return new VerdictLot(
+                    label,
+                    days.made().map(LocalDate::toString),
+                    days.expires().map(LocalDate::toString),
+                    days.bestBefore().map(LocalDate::toString));
+        }
+    }
 
     public record VerdictFact(
             @Schema(description = "As in the brand's rules, like last.test.passed or file.picture")
@@ -124,7 +217,19 @@ public record VerdictResponse(
             @Schema(description = "Of a file: its path on this server, as long as the brand shows it")
             Optional<String> address,
 
-            Optional<String> mediaType) {}
+            Optional<String> mediaType) {
+
+        static VerdictFact of(PublishedItemFact fact, Texts texts) {
+            return new VerdictFact(
+                    fact.name(),
+                    fact.value(),
+                    fact.entry(),
+                    fact.label(texts),
+                    fact.text(texts),
+                    fact.file().map(PublishedItemFact.File::address),
+                    fact.file().map(file -> file.kind().mediaType()));
+        }
+    }
 
     public record VerdictMedia(
             @Schema(description = "Its public address on this server")
@@ -134,7 +239,13 @@ public record VerdictResponse(
             String mediaType,
             long bytes,
             String title,
-            @Schema(description = "Like en or zh-CN") String language) {}
+            @Schema(description = "Like en or zh-CN") String language) {
+
+        static VerdictMedia of(ProductMediaLink file, String ref) {
+            return new VerdictMedia(
+                    file.address(ref), file.sha256(), file.mediaType(), file.bytes(), file.title(), file.language());
+        }
+    }
 
     public record VerdictReason(
             @Schema(description = "ISSUED is answered with a proof; the other answers are indications")
@@ -146,7 +257,12 @@ public record VerdictResponse(
             String id,
 
             @Schema(description = "A value that belongs to the code, or empty")
-            String argument) {}
+            String argument) {
+
+        static VerdictReason of(Verdict.Reason reason) {
+            return new VerdictReason(reason.question(), reason.answer(), reason.detail(), reason.argument());
+        }
+    }
 
     public record VerdictStep(
             @Schema(description = "The kind of entry (docs/spec/entries.md), like ship")
@@ -178,7 +294,29 @@ public record VerdictResponse(
             @Schema(
                     description =
                             "Present if it is only a means for the next entry, in a step that the brand recorded for a dealer")
-            Optional<Boolean> means) {}
+            Optional<Boolean> means) {
+
+        static List<VerdictStep> allOf(Verdict verdict) {
+            MovementOnBehalfDetector detector = new MovementOnBehalfDetector(verdict.events());
+            return IntStream.range(0, verdict.journey().size())
+                    .mapToObj(at -> of(verdict.journey().get(at), detector.isMeans(at)))
+                    .toList();
+        }
+
+        private static VerdictStep of(Verdict.Step step, boolean isMeans) {
+            return new VerdictStep(
+                    step.event().act(),
+                    step.event().blockTime(),
+                    step.day().toString(),
+                    step.event().country(),
+                    step.event().region(),
+                    step.city(),
+                    step.division(),
+                    step.byBrand() ? "brand" : "partner",
+                    step.event().leafIndex(),
+                    onlyIfTrue(isMeans));
+        }
+    }
 
     @Schema(description = "The pieces of one part number in the item")
     public record VerdictPart(
@@ -201,7 +339,21 @@ public record VerdictResponse(
             PublicPartView.Maker maker,
 
             @Schema(description = "The worst among the pieces")
-            PublicPartView.Condition condition) {}
+            PublicPartView.Condition condition) {
+
+        static VerdictPart of(PublicPartView part) {
+            return new VerdictPart(
+                    part.name(),
+                    part.unit().whole(part.pieces()),
+                    part.unit().amount(part.pieces()),
+                    onlyIfTrue(part.used()),
+                    onlyIfTrue(part.onSuppliersNotice()),
+                    part.builtIn().first(),
+                    part.builtIn().last(),
+                    part.maker(),
+                    part.condition());
+        }
+    }
 
     @Schema(description = "The recorded sale")
     public record VerdictSale(
@@ -215,7 +367,12 @@ public record VerdictResponse(
             Optional<String> division,
 
             @Schema(description = "ISO 3166-2") String region,
-            @Schema(description = "ISO 3166-1") String country) {}
+            @Schema(description = "ISO 3166-1") String country) {
+
+        static VerdictSale of(Verdict.Sale sale) {
+            return new VerdictSale(sale.day(), sale.city(), sale.division(), sale.region(), sale.country());
+        }
+    }
 
     @Schema(description = "The consumer's place, compared with those of the item")
     public record VerdictPlace(
@@ -234,7 +391,18 @@ public record VerdictResponse(
             Optional<Long> kilometres,
 
             @Schema(description = "The area from which they are measured: a destination, or the last recorded place")
-            Optional<String> from) {}
+            Optional<String> from) {
+
+        static VerdictPlace of(PlaceComparison comparison) {
+            Optional<PlaceComparison.Distance> distance = comparison.distance();
+            return new VerdictPlace(
+                    comparison.consumer().region(),
+                    unlessEmpty(comparison.consumer().division()),
+                    comparison.destination(),
+                    distance.map(PlaceComparison.Distance::kilometres),
+                    distance.map(PlaceComparison.Distance::area));
+        }
+    }
 
     @Schema(description = "The recall in force")
     public record VerdictRecall(
@@ -248,7 +416,12 @@ public record VerdictResponse(
             String reason,
 
             @Schema(description = "What to do, in the brand's words")
-            String remedy) {}
+            String remedy) {
+
+        static VerdictRecall of(Verdict.Recall recall) {
+            return new VerdictRecall(recall.scope(), recall.subject(), recall.reason(), recall.remedy());
+        }
+    }
 
     @Schema(description = "How often the code was checked")
     public record VerdictChecks(
@@ -261,7 +434,18 @@ public record VerdictResponse(
             String firstMonth,
 
             @Schema(description = "Of a sold item: the checks since its sale")
-            Optional<Integer> sinceSale) {}
+            Optional<Integer> sinceSale) {
+
+        static VerdictChecks of(Verdict.Standing standing) {
+            return new VerdictChecks(
+                    standing.checks(),
+                    standing.regions(),
+                    standing.firstMonth(),
+                    standing.status().equals(ItemState.SOLD)
+                            ? Optional.of(standing.checksSinceSale())
+                            : Optional.empty());
+        }
+    }
 
     @Schema(description = "The last certified block that the verdict knows")
     public record VerdictRecord(

@@ -1,7 +1,6 @@
-package com.jitrace.app.web.rest;
+package com.jitrace.app.goods.outcome;
 
 import com.jitrace.app.extension.PackFinding;
-import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.text.Language;
 import com.jitrace.spi.Finding;
 import java.util.List;
@@ -27,10 +26,11 @@ public record IndustryPackFindingResponse(
                 finding.text().in(language));
     }
 
-    /** Empty without any. */
+    /** Returns the findings of a recorded step, or nothing if it has none. */
     public static Optional<List<IndustryPackFindingResponse>> of(RecordingResult.Waiting recorded, Language language) {
-        return RestResponses.unlessEmpty(recorded.findings().stream()
-                .map(finding -> of(finding, language))
-                .toList());
+        return Optional.of(recorded.findings().stream()
+                        .map(finding -> of(finding, language))
+                        .toList())
+                .filter(findings -> !findings.isEmpty());
     }
 }
