@@ -15,6 +15,7 @@
     <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
     <dependency><groupId>software.amazon.cryptools</groupId><artifactId>AmazonCorrettoCryptoProvider</artifactId><classifier>linux-x86_64</classifier></dependency>
+    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>com.jitrace</groupId><artifactId>house-rules</artifactId><scope>test</scope></dependency>
@@ -89,7 +90,7 @@
             <configuration>
               <outputFile>${project.build.directory}/jitrace-checker.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
-              <artifactSet><includes><include>org.bouncycastle:*</include><include>software.amazon.cryptools:*</include></includes></artifactSet>
+              <artifactSet><includes><include>org.bouncycastle:*</include><include>software.amazon.cryptools:*</include><include>info.picocli:*</include></includes></artifactSet>
               <filters>
                 <filter>
                   <artifact>com.jitrace:*</artifact>
@@ -112,6 +113,7 @@
                   </includes>
                 </filter>
                 <filter><artifact>software.amazon.cryptools:*</artifact><includes><include>com/**</include></includes></filter>
+                <filter><artifact>info.picocli:*</artifact><includes><include>picocli/CommandLine*</include></includes></filter>
               </filters>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">

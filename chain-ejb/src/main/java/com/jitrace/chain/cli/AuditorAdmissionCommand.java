@@ -8,47 +8,71 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.List;
-import java.util.OptionalInt;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
-/** Lists, admits and dismisses the auditors of a closed chain. */
-final class AuditorAdmissionCommand {
+@Command(
+        name = "auditors",
+        description = {
+            "Lists, admits and dismisses the auditors of a closed chain.",
+            "Exit codes: 0 done, 1 refused, 3 not readable."
+        })
+final class AuditorAdmissionCommand implements Callable<Integer> {
     private static final int REFUSED = 1;
     private static final int NOT_READABLE = 3;
+    private static final String NAME = "The auditor's name.";
 
-    private AuditorAdmissionCommand() {}
+    private final PrintStream out;
+    private final PrintStream errors;
 
-    /**
-     * @param words those after "auditors", beginning with the node's folder
-     * @return the exit code; empty if the words are no such command
-     */
-    static OptionalInt run(List<String> words, PrintStream out, PrintStream err) {
-        Path home = Path.of(words.getFirst());
+    @Parameters(description = "The data folder of a node.")
+    Path home = Path.of("");
+
+    private interface Work {
+        void run(AdmittedAuditors auditors) throws IOException;
+    }
+
+    AuditorAdmissionCommand(PrintStream out, PrintStream errors) {
+        this.out = out;
+        this.errors = errors;
+    }
+
+    /** Without a subcommand, it lists the auditors. */
+    @Override
+    public Integer call() {
+        return run(auditors -> auditors.all().forEach((name, until) -> out.println(name + " until " + until)));
+    }
+
+    @Command(name = "admit", description = "Admits an auditor, and prints the token.")
+    int admit(
+            @Parameters(description = NAME) String name,
+            @Parameters(description = "How long the token is valid.") int days) {
+        return run(auditors -> out.println(auditors.admit(name, days)));
+    }
+
+    @Command(name = "dismiss", description = "Ends an auditor's access.")
+    int dismiss(@Parameters(description = NAME) String name) {
+        return run(auditors -> {
+            auditors.dismiss(name);
+            out.println("dismissed");
+        });
+    }
+
+    private int run(Work work) {
         if (!Files.isDirectory(NodeSettings.at(home).chainFolder())) {
-            err.println(home + " is not the data folder of a node");
-            return OptionalInt.of(NOT_READABLE);
+            errors.println(home + " is not the data folder of a node");
+            return NOT_READABLE;
         }
-        AdmittedAuditors auditors = new AdmittedAuditors(home, Clock.systemUTC());
         try {
-            if (words.size() == 1) {
-                auditors.all().forEach((name, until) -> out.println(name + " until " + until));
-            } else if (words.size() == 4
-                    && words.get(1).equals("admit")
-                    && words.get(3).matches("\\d{1,9}")) {
-                out.println(auditors.admit(words.get(2), Integer.parseInt(words.get(3))));
-            } else if (words.size() == 3 && words.get(1).equals("dismiss")) {
-                auditors.dismiss(words.get(2));
-                out.println("dismissed");
-            } else {
-                return OptionalInt.empty();
-            }
-            return OptionalInt.of(0);
+            work.run(new AdmittedAuditors(home, Clock.systemUTC()));
+            return 0;
         } catch (IllegalArgumentException e) {
-            err.println(e.getMessage());
-            return OptionalInt.of(REFUSED);
+            errors.println(e.getMessage());
+            return REFUSED;
         } catch (IOException | UncheckedIOException e) {
-            err.println("run this as the user of the node: " + e);
-            return OptionalInt.of(NOT_READABLE);
+            errors.println("run this as the user of the node: " + e);
+            return NOT_READABLE;
         }
     }
 }

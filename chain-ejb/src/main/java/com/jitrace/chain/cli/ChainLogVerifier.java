@@ -62,8 +62,8 @@ record ChainLogVerifier(String chainId, PrintStream out) {
     }
 
     void check(FileSet files, CheckerArguments arguments) throws IOException {
-        Optional<String> mirror = arguments.option("--mirror");
-        Optional<String> since = arguments.option("--since");
+        Optional<String> mirror = arguments.mirror;
+        Optional<String> since = arguments.since;
         arguments.allowOnly(mirror.isPresent() ? "--mirror" : "--since");
         if (mirror.isPresent()) {
             mirror(files, new FolderFiles(Path.of(mirror.get())));

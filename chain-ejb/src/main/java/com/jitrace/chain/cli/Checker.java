@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import picocli.CommandLine;
 
 /** The entry point of jitrace-checker.jar, one file that needs only Java (docs/protect/checking.md). It finds out what it was given and checks that. */
 public final class Checker {
@@ -47,7 +48,7 @@ public final class Checker {
     private Checker(CheckerArguments arguments, PrintStream out) throws IOException {
         this.arguments = arguments;
         this.out = out;
-        this.chainId = expectedChain(arguments.chains(), out);
+        this.chainId = expectedChain(arguments.chains, out);
     }
 
     public static void main(String[] words) {
@@ -56,9 +57,19 @@ public final class Checker {
 
     /** Returns the exit code. */
     public static int run(List<String> words, PrintStream out) {
+        CheckerArguments arguments = new CheckerArguments();
+        CommandLine parser = new CommandLine(arguments).setExpandAtFiles(false);
         try {
-            new Checker(CheckerArguments.parse(words), out).check();
+            if (parser.parseArgs(words.toArray(String[]::new)).isUsageHelpRequested()) {
+                parser.usage(out);
+            } else {
+                new Checker(arguments, out).check();
+            }
             return 0;
+        } catch (CommandLine.ParameterException e) {
+            out.println(oneLine(e));
+            parser.usage(out);
+            return WRONG_ARGUMENTS;
         } catch (CheckerArguments.Wrong e) {
             out.println(e.getMessage());
             return WRONG_ARGUMENTS;
@@ -116,7 +127,7 @@ public final class Checker {
     }
 
     private void check() throws IOException, DossierZip.Wrong {
-        String what = arguments.what();
+        String what = arguments.what;
         if (UrlChainSource.isAddress(what)) {
             address(what);
         } else if (Files.isDirectory(Path.of(what))) {
@@ -177,13 +188,11 @@ public final class Checker {
                 ? CheckpointSigners.of(file)
                 : CheckpointSigners.of(
                         filesAt(
-                                arguments
-                                        .option("--from")
-                                        .orElseThrow(
-                                                () -> new CheckerArguments.Wrong(
-                                                        "This answer does not contain the genesis. Add --from with the address of its installation."))));
+                                arguments.from.orElseThrow(
+                                        () -> new CheckerArguments.Wrong(
+                                                "This answer does not contain the genesis. Add --from with the address of its installation."))));
         PrintedItemLabel label = PrintedItemLabel.typed(
-                file.optionalText("gtin").orElse(""), arguments.option("--code").orElseGet(() -> file.text("code")));
+                file.optionalText("gtin").orElse(""), arguments.code.orElseGet(() -> file.text("code")));
         print(
                 signers,
                 label,
@@ -210,9 +219,9 @@ public final class Checker {
 
     private void export(FolderFiles folder) throws IOException {
         arguments.allowOnly("--from", "--code");
-        Optional<FileSet> served = arguments.option("--from").map(Checker::filesAt);
+        Optional<FileSet> served = arguments.from.map(Checker::filesAt);
         FileSet siteFiles = served.orElse(new FolderFiles(folder.at("/site")));
-        Optional<String> code = arguments.option("--code");
+        Optional<String> code = arguments.code;
         if (code.isPresent()) {
             onSite(siteFiles, PrintedItemLabel.typed("", code.get()));
             return;

@@ -2,17 +2,13 @@ package com.jitrace.chain.cli;
 
 import com.jitrace.chain.block.BlockBody;
 import com.jitrace.chain.entry.BlockHeader;
-import com.jitrace.chain.entry.MalformedStatementException;
 import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.wiring.NewerBlockAppender;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -21,13 +17,12 @@ import java.util.Optional;
  * @param adopts whether the own copy, a data folder, also takes over the later blocks
  */
 record NewerChainEntriesCommand(long height, String own, String newer, boolean adopts) {
-    private static final int REFUSED = 1;
 
     private interface BlockReader {
         void read(CertifiedBlock block) throws IOException;
     }
 
-    int run(PrintStream out, PrintStream errors) {
+    void run(PrintStream out) throws IOException {
         try (ChainSource theirs = VerifyCommand.source(newer)) {
             compare(theirs);
             long last = verifiedHeight(theirs);
@@ -37,13 +32,7 @@ record NewerChainEntriesCommand(long height, String own, String newer, boolean a
                 out.println(adopt(theirs, last, summary));
             }
             summary.lines().forEach(out::println);
-            return 0;
-        } catch (NoSuchFileException e) {
-            errors.println("refused: there is no " + e.getMessage());
-        } catch (IOException | UncheckedIOException | MalformedStatementException e) {
-            errors.println("refused: " + Objects.requireNonNullElse(e.getMessage(), e.toString()));
         }
-        return REFUSED;
     }
 
     private void compare(ChainSource theirs) throws IOException {

@@ -6,7 +6,6 @@ import com.jitrace.chain.proof.TiledLogReader;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -14,17 +13,6 @@ import java.util.Optional;
  * fails when its token has ended, and does not pass with fewer checks.
  */
 record PublicLogCommand(String address, Optional<String> expectedChain, PrintStream out) {
-    /** Empty if the arguments are not those of this command. */
-    static Optional<PublicLogCommand> of(List<String> arguments, PrintStream out) {
-        boolean fits = (arguments.size() == 2 || arguments.size() == 3)
-                && arguments.getFirst().equals("--public")
-                && UrlChainSource.isAddress(arguments.get(1));
-        return fits
-                ? Optional.of(new PublicLogCommand(
-                        arguments.get(1), arguments.stream().skip(2).findFirst(), out))
-                : Optional.empty();
-    }
-
     int run() {
         try {
             UrlChainSource node = new UrlChainSource(address);

@@ -20,25 +20,17 @@ record VerifyCommand(
     static final int CORRUPT = 1;
     static final int FORK = 2;
     static final int UNREADABLE = 3;
-    private static final String RESUME = "--resume";
 
-    /** Empty if the arguments are not valid. */
-    static Optional<VerifyCommand> of(List<String> arguments, PrintStream out, VerificationProgress progress) {
-        List<String> places = new ArrayList<>(arguments);
-        Optional<Path> resume = Optional.empty();
-        int at = places.indexOf(RESUME);
-        if (at >= 0 && at + 1 < places.size()) {
-            resume = Optional.of(Path.of(places.remove(at + 1)));
-            places.remove(at);
-        }
+    /** @param sources URLs or folders; the hash of the expected chain may stand among them, after the first */
+    static VerifyCommand of(
+            List<String> sources, Optional<Path> resume, PrintStream out, VerificationProgress progress) {
+        List<String> places = new ArrayList<>(sources);
         Optional<String> expectedChain = places.stream()
                 .skip(1)
                 .filter(place -> place.matches("[0-9a-fA-F]{64}"))
                 .findFirst();
         expectedChain.ifPresent(places::remove);
-        return places.isEmpty() || places.stream().anyMatch(p -> p.startsWith("-"))
-                ? Optional.empty()
-                : Optional.of(new VerifyCommand(List.copyOf(places), expectedChain, resume, out, progress));
+        return new VerifyCommand(List.copyOf(places), expectedChain, resume, out, progress);
     }
 
     int run() {

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -77,8 +78,7 @@ class ChangedByteIT {
     private static Said verify(Path chain) {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
-        int code = VerifyCommand.of(List.of(chain.toString()), out, VerificationProgress.silent())
-                .orElseThrow()
+        int code = VerifyCommand.of(List.of(chain.toString()), Optional.empty(), out, VerificationProgress.silent())
                 .run();
         return new Said(code, printed.toString(StandardCharsets.UTF_8));
     }

@@ -72,12 +72,12 @@ class ClosedChainTest {
     private static String auditors(int exitCode, String... words) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
-        assertThat(AuditorAdmissionCommand.run(
-                        Stream.concat(Stream.of(home.toString()), Stream.of(words))
+        assertThat(Main.run(
+                        Stream.concat(Stream.of("auditors", home.toString()), Stream.of(words))
                                 .toList(),
                         out,
                         out))
-                .hasValue(exitCode);
+                .isEqualTo(exitCode);
         return said.toString(StandardCharsets.UTF_8).strip();
     }
 
@@ -119,19 +119,12 @@ class ClosedChainTest {
             ByteArrayOutputStream said = new ByteArrayOutputStream();
             PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
 
-            assertThat(PublicLogCommand.of(List.of("--public", address), out)
-                            .orElseThrow()
-                            .run())
+            assertThat(Main.run(List.of("verify", "--public", address), out, out))
                     .isZero();
             assertThat(said.toString(StandardCharsets.UTF_8)).contains("signed by 1 of 1", "not checked: the entries");
-            assertThat(PublicLogCommand.of(List.of("--public", address, "0".repeat(64)), out)
-                            .orElseThrow()
-                            .run())
+            assertThat(Main.run(List.of("verify", "--public", address, "0".repeat(64)), out, out))
                     .isEqualTo(VerifyCommand.CORRUPT);
-            assertThat(VerifyCommand.of(List.of(address), out, VerificationProgress.onStandardError())
-                            .orElseThrow()
-                            .run())
-                    .isEqualTo(VerifyCommand.UNREADABLE);
+            assertThat(Main.run(List.of("verify", address), out, out)).isEqualTo(VerifyCommand.UNREADABLE);
         }
     }
 

@@ -36,11 +36,10 @@ class CopyCommandsIT {
     private int run(Object... words) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        int code = ChainExtentAndRenewCommands.run(
-                        Arrays.stream(words).map(String::valueOf).toList(),
-                        new PrintStream(out, true, StandardCharsets.UTF_8),
-                        new PrintStream(errors, true, StandardCharsets.UTF_8))
-                .orElseThrow();
+        int code = Main.run(
+                Arrays.stream(words).map(String::valueOf).toList(),
+                new PrintStream(out, true, StandardCharsets.UTF_8),
+                new PrintStream(errors, true, StandardCharsets.UTF_8));
         said = out.toString(StandardCharsets.UTF_8);
         refusal = errors.toString(StandardCharsets.UTF_8);
         return code;

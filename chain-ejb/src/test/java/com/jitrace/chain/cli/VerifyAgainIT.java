@@ -53,12 +53,10 @@ class VerifyAgainIT {
 
     private int verify(String place) {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        int code = VerifyCommand.of(
-                        List.of("--resume", kept.toString(), place),
-                        new PrintStream(printed, true, StandardCharsets.UTF_8),
-                        VerificationProgress.silent())
-                .orElseThrow()
-                .run();
+        int code = Main.run(
+                List.of("verify", "--resume", kept.toString(), place),
+                new PrintStream(printed, true, StandardCharsets.UTF_8),
+                System.err);
         said = printed.toString(StandardCharsets.UTF_8);
         return code;
     }

@@ -50,8 +50,7 @@ class VerifyIT {
 
     private int verify(String... places) {
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
-        return VerifyCommand.of(List.of(places), out, VerificationProgress.silent())
-                .orElseThrow()
+        return VerifyCommand.of(List.of(places), Optional.empty(), out, VerificationProgress.silent())
                 .run();
     }
 

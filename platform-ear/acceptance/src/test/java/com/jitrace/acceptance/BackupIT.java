@@ -8,6 +8,7 @@ import com.jitrace.acceptance.browser.ProofPanel;
 import com.jitrace.acceptance.browser.RestoreWalk;
 import com.jitrace.launcher.RunningPlatform;
 import com.jitrace.launcher.backup.BackupCommands;
+import com.jitrace.launcher.backup.RestoreOptions;
 import com.jitrace.launcher.database.JdbcStatements;
 import com.jitrace.launcher.home.SecretFiles;
 import com.jitrace.launcher.process.DeadlinePoller;
@@ -31,6 +32,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -136,7 +138,7 @@ class BackupIT {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
         Path home = Running.newHome("new");
-        assertThat(Backups.restore(home, file, recoveryKey, "--newer", newer.toString()))
+        assertThat(Backups.restore(home, file, recoveryKey, Optional.of(newer)))
                 .contains(
                         "in epoch 1, with new keys",
                         "keeps what the newer chain has certified",
@@ -145,7 +147,8 @@ class BackupIT {
                 .doesNotContain("WARNING");
         assertThat(BackupCommands.restore(
                         settings(home),
-                        List.of(file.toString(), "--recovery-key", recoveryKey.toString(), "--without-newer"),
+                        file,
+                        new RestoreOptions(false, Optional.empty(), List.of(recoveryKey)),
                         this::say))
                 .isEqualTo(1);
         assertThat(said.getLast()).contains("has data already: chain, db");
@@ -225,7 +228,7 @@ class BackupIT {
         });
         DeadlinePoller.await(Duration.ofMinutes(2), () -> use.isDone() || accepted.size() >= ACCEPTED_BEFORE_MIN);
         List<String> before = List.copyOf(accepted);
-        int code = BackupCommands.backup(settings(home), List.of(file.toString()), this::say);
+        int code = BackupCommands.backup(settings(home), Optional.of(file), true, this::say);
         done.set(true);
         use.join();
         assertThat(code).as(said.toString()).isZero();

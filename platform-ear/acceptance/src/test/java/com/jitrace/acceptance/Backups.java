@@ -3,6 +3,8 @@ package com.jitrace.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.launcher.backup.BackupCommands;
+import com.jitrace.launcher.backup.RecoveryKeyAction;
+import com.jitrace.launcher.backup.RestoreOptions;
 import com.jitrace.launcher.process.DeadlinePoller;
 import com.jitrace.launcher.settings.LauncherSettings;
 import java.io.IOException;
@@ -13,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Does with the backups of a data folder what the manual tells an operator to do. */
 public final class Backups {
@@ -29,12 +32,13 @@ public final class Backups {
     /** Saves the recovery key in a folder of its own and confirms it; returns its file. */
     public static Path takeRecoveryKey(Path home) throws IOException {
         List<String> key = new ArrayList<>();
-        assertThat(BackupCommands.recoveryKey(settings(home), List.of("show"), InputStream.nullInputStream(), key::add))
+        assertThat(BackupCommands.recoveryKey(
+                        settings(home), RecoveryKeyAction.SHOW, InputStream.nullInputStream(), key::add))
                 .as("%s", key)
                 .isZero();
         Path copy = Files.write(Running.newHome("safe").resolve("recovery-key.asc"), key);
         try (InputStream in = Files.newInputStream(copy)) {
-            assertThat(BackupCommands.recoveryKey(settings(home), List.of("confirm"), in, System.out::println))
+            assertThat(BackupCommands.recoveryKey(settings(home), RecoveryKeyAction.CONFIRM, in, System.out::println))
                     .isZero();
         }
         return copy;
@@ -62,12 +66,10 @@ public final class Backups {
     }
 
     /** Runs {@code restore} into this data folder, requires it to succeed, and returns what it printed. */
-    public static String restore(Path home, Path backupOrFolder, Path recoveryKey, String... options) {
-        List<String> arguments =
-                new ArrayList<>(List.of(backupOrFolder.toString(), "--recovery-key", recoveryKey.toString()));
-        arguments.addAll(List.of(options));
+    public static String restore(Path home, Path backupOrFolder, Path recoveryKey, Optional<Path> newer) {
+        RestoreOptions options = new RestoreOptions(false, newer.map(Path::toString), List.of(recoveryKey));
         List<String> said = new ArrayList<>();
-        assertThat(BackupCommands.restore(settings(home), arguments, said::add))
+        assertThat(BackupCommands.restore(settings(home), backupOrFolder, options, said::add))
                 .as("%s", said)
                 .isZero();
         return String.join("\n", said);

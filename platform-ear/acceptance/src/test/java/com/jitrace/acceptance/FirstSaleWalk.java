@@ -20,7 +20,7 @@ record FirstSaleWalk(String url, Path home) implements OperatedSite {
     void walk() throws IOException {
         List<String> said = new ArrayList<>();
         String login = Team.login(ADMIN, BRAND);
-        FirstBrandCommand.run(home, List.of("--name", BRAND, "--prefix", "7612345", "--admin", login), said::add);
+        new FirstBrandCommand(BRAND, "7612345", login, 100_000_000, 3650).run(home, said::add);
         Client brand = new Team(this, BRAND, ADMIN, said.getLast().replaceFirst(".*[=/#]", "")).client(ADMIN);
         brand.done("/api/v1/packs/wine", "{\"enabled\":true}");
         brand.postFinal("/api/v1/products", """

@@ -144,8 +144,7 @@ final class MeasuredProduct implements OperatedSite, AutoCloseable {
 
         List<String> said = new ArrayList<>();
         double before = seconds() + Processor.seconds("self");
-        int code = BackupCommands.backup(
-                settings(), List.of(Running.newHome("file").toString()), said::add);
+        int code = BackupCommands.backup(settings(), Optional.of(Running.newHome("file")), true, said::add);
         assertThat(code).as(said.toString()).isZero();
         return seconds() + Processor.seconds("self") - before;
     }

@@ -135,9 +135,11 @@ class ManualTest {
 
     @Test
     void everyCommandOfTheChainStandsInTheManual() throws IOException {
-        Pattern usage = Pattern.compile("chain\\.jar ([a-z]+) ");
-        Set<String> commands = new TreeSet<>(
-                found(usage, read(ROOT.resolve("chain-ejb/src/main/java/com/jitrace/chain/cli/Main.java")), 1));
+        Path cli = ROOT.resolve("chain-ejb/src/main/java/com/jitrace/chain/cli");
+        Set<String> commands = new TreeSet<>(found(
+                Pattern.compile("@Command\\(\\s*name = \"([a-z]+)\""),
+                read(cli.resolve("Main.java")) + read(cli.resolve("AuditorAdmissionCommand.java")),
+                1));
         String table = read(ROOT.resolve("docs/operate/chain-cli.md")).split("\n\n## ", 2)[0];
         Set<String> described = table.lines()
                 .filter(line -> line.startsWith("| `"))

@@ -56,9 +56,7 @@ record FirstLabelWalk(PublicSite site, Browser browser) {
     /** Returns the link. */
     private String command(String prefix) {
         List<String> said = new ArrayList<>();
-        assertThat(FirstBrandCommand.run(
-                        site.home(), List.of("--name", "Alpine Thé", "--prefix", prefix, "--admin", ADMIN), said::add))
-                .isZero();
+        new FirstBrandCommand("Alpine Thé", prefix, ADMIN, 100_000_000, 3650).run(site.home(), said::add);
         return said.getLast();
     }
 

@@ -27,8 +27,7 @@ final class OwnRulesWalk implements AutoCloseable {
 
     OwnRulesWalk(PublicSite site, Browser browser, String brand) throws IOException {
         List<String> said = new ArrayList<>();
-        FirstBrandCommand.run(
-                site.home(), List.of("--name", brand, "--prefix", "7612345", "--admin", ADMIN), said::add);
+        new FirstBrandCommand(brand, "7612345", ADMIN, 100_000_000, 3650).run(site.home(), said::add);
         new FirstDayWalk(site, browser).join(said.getLast(), ADMIN);
         desk = Desk.signIn(site, browser, ADMIN, FirstDayWalk.PASSWORD);
         page = desk.page();

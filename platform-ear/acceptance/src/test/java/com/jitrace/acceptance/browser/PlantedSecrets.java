@@ -56,8 +56,7 @@ final class PlantedSecrets {
 
     void plant() throws IOException {
         List<String> said = new ArrayList<>();
-        FirstBrandCommand.run(
-                site.home(), List.of("--name", "Alpine Tea", "--prefix", "7612345", "--admin", ADMIN), said::add);
+        new FirstBrandCommand("Alpine Tea", "7612345", ADMIN, 100_000_000, 3650).run(site.home(), said::add);
         join(said.getLast(), ADMIN);
         admitTheRival();
         try (Desk desk = Desk.signIn(site, browser, ADMIN, FirstDayWalk.PASSWORD)) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.acceptance.Backups;
 import com.jitrace.acceptance.Running;
 import com.jitrace.launcher.backup.BackupCommands;
+import com.jitrace.launcher.backup.RestoreOptions;
 import com.jitrace.launcher.database.DatabaseAdminAccess;
 import com.jitrace.launcher.database.EmbeddedDatabase;
 import com.jitrace.launcher.database.JdbcStatements;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,22 +34,20 @@ class ReleasedBackupsIT {
         String file = Running.newHome("file").resolve("backup.tar.gz.gpg").toString();
         DataFolder.delete(old.resolve("chain/state"));
 
-        assertThat(BackupCommands.backup(settings(old), List.of(file), said::add))
+        assertThat(BackupCommands.backup(settings(old), Optional.of(Path.of(file)), true, said::add))
                 .as("%s", said)
                 .isZero();
         assertThat(BackupCommands.restore(
                         settings(home),
-                        List.of(
-                                file,
-                                "--without-newer",
-                                "--recovery-key",
-                                Backups.takeRecoveryKey(old).toString()),
+                        Path.of(file),
+                        new RestoreOptions(false, Optional.empty(), List.of(Backups.takeRecoveryKey(old))),
                         said::add))
                 .as("%s", said)
                 .isZero();
         assertThat(BackupCommands.markRestored(
                         settings(home),
-                        List.of("2020-01-01T00:00:00Z", "--keep-keys", "--newer", old.toString()),
+                        "2020-01-01T00:00:00Z",
+                        new RestoreOptions(true, Optional.of(old.toString()), List.of()),
                         said::add))
                 .as("%s", said)
                 .isZero();

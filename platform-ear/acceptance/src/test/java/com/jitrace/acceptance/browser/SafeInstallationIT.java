@@ -15,6 +15,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -54,7 +55,7 @@ class SafeInstallationIT {
             onlyTheRecoveryKeyOpens(backups, key);
 
             DataFolder.delete(site.home());
-            Backups.restore(site.home(), backups, key, "--without-newer");
+            Backups.restore(site.home(), backups, key, Optional.empty());
             site.startServer();
             theDataAreBackAndTheLinksHaveEnded(site, browser, planted);
             System.out.println(

@@ -40,8 +40,7 @@ class SilentFoundryIT {
                 Playwright playwright = Playwright.create();
                 Browser browser = empty.browser(playwright)) {
             List<String> said = new ArrayList<>();
-            FirstBrandCommand.run(
-                    empty.home(), List.of("--name", "Rhein Pumps", "--prefix", "7612345", "--admin", ADMIN), said::add);
+            new FirstBrandCommand("Rhein Pumps", "7612345", ADMIN, 100_000_000, 3650).run(empty.home(), said::add);
             new FirstDayWalk(empty, browser).join(said.getLast(), ADMIN);
             try (Desk desk = Desk.signIn(empty, browser, ADMIN, FirstDayWalk.PASSWORD)) {
                 String pump = setUp(desk);

@@ -15,17 +15,14 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** The commands around backups: 0 when done, 1 when refused or failed, with one sentence that says why. */
 public final class BackupCommands {
     private static final int REFUSED = 1;
-    private static final String WITHOUT_KEYS = "--without-keys";
-    private static final String SCHEDULED = "--scheduled";
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("'jitrace-'yyyyMMdd-HHmmss'.tar.gz.gpg'")
             .withZone(ZoneOffset.UTC);
 
@@ -35,21 +32,12 @@ public final class BackupCommands {
         void run() throws IOException, SQLException;
     }
 
-    /** @param arguments a file, a folder for a file with the time in its name, or nothing for the backup folder; and {@code --without-keys} */
-    public static int backup(LauncherSettings settings, List<String> arguments, Consumer<String> say) {
-        if (arguments.equals(List.of(SCHEDULED))) {
-            return done("The backups cannot be scheduled: ", say, () -> runSchedule(settings, say));
-        }
-        List<String> places = new ArrayList<>(arguments);
-        boolean keys = !places.remove(WITHOUT_KEYS);
-        if (places.size() > 1 || places.stream().anyMatch(place -> place.startsWith("-"))) {
-            say.accept("usage: backup [<file.tar.gz.gpg or folder>] [" + WITHOUT_KEYS + "] | backup " + SCHEDULED);
-            return REFUSED;
-        }
+    /** @param place a file, a folder for a file with the time in its name, or nothing for the backup folder */
+    public static int backup(LauncherSettings settings, Optional<Path> place, boolean keys, Consumer<String> say) {
         return done("The backup failed: ", say, () -> {
-            Path file = places.isEmpty()
+            Path file = place.isEmpty()
                     ? claimedFolder(settings).path()
-                    : Path.of(places.get(0)).toAbsolutePath().normalize();
+                    : place.get().toAbsolutePath().normalize();
             if (Files.isDirectory(file)) {
                 file = file.resolve(NAME.format(Instant.now()));
             } else if (!file.toString().matches(".*\\.(gpg|tar\\.gz)")) {
@@ -71,7 +59,11 @@ public final class BackupCommands {
         return folder;
     }
 
-    /** Runs beside a full server, which has no launcher, until the process is stopped. */
+    /** Makes the scheduled backups beside a full server, which has no launcher, until the process is stopped. */
+    public static int schedule(LauncherSettings settings, Consumer<String> say) {
+        return done("The backups cannot be scheduled: ", say, () -> runSchedule(settings, say));
+    }
+
     private static void runSchedule(LauncherSettings settings, Consumer<String> say) throws IOException {
         if (DataFolder.inUse(settings.home())) {
             throw new StartFailedException(
@@ -93,11 +85,10 @@ public final class BackupCommands {
         new CompletableFuture<Void>().join();
     }
 
-    /** @param arguments the file that {@link #backup} wrote, or a folder for its newest backup; and {@link RestoreOptions} */
-    public static int restore(LauncherSettings settings, List<String> arguments, Consumer<String> say) {
+    /** @param backup the file that {@link #backup} wrote, or a folder for its newest backup */
+    public static int restore(LauncherSettings settings, Path backup, RestoreOptions options, Consumer<String> say) {
         return done("The restore failed: ", say, () -> {
-            RestoreOptions options = RestoreOptions.read("restore <backup or its folder>", arguments);
-            Path place = Path.of(options.subject()).toAbsolutePath().normalize();
+            Path place = backup.toAbsolutePath().normalize();
             new BackupRestorer(settings, options, say).from(Files.isDirectory(place) ? newestIn(place) : place);
         });
     }
@@ -109,22 +100,21 @@ public final class BackupCommands {
                 .orElseThrow(() -> new StartFailedException("There is no backup in " + folder));
     }
 
-    /** @param arguments the time of the copy that was put back, and {@link RestoreOptions} */
-    public static int markRestored(LauncherSettings settings, List<String> arguments, Consumer<String> say) {
+    /** @param time when the copy that was put back was made, as the operator typed it */
+    public static int markRestored(
+            LauncherSettings settings, String time, RestoreOptions options, Consumer<String> say) {
         return done(
                 "The restore was not marked: ",
                 say,
-                () -> new MarkDataRestoredCommand(
-                                settings, RestoreOptions.read("mark-restored <time of the copy>", arguments), say)
-                        .mark());
+                () -> new MarkDataRestoredCommand(settings, options, say).mark(time));
     }
 
     /** @param input has the operator's copy of the key, for {@code confirm} and {@code use} */
     public static int recoveryKey(
-            LauncherSettings settings, List<String> arguments, InputStream input, Consumer<String> say) {
+            LauncherSettings settings, RecoveryKeyAction action, InputStream input, Consumer<String> say) {
         return done("The recovery key was not changed: ", say, () -> {
             BackupWriter.requireChain(settings.home());
-            new RecoveryKeyCommand(new RecoveryKeyStore(settings.home()), input, say).run(arguments);
+            new RecoveryKeyCommand(new RecoveryKeyStore(settings.home()), input, say).run(action);
         });
     }
 

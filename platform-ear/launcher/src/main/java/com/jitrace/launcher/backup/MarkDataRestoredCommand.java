@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 
 /** Lets the next start treat data like a restored backup, after they were put back by other means. */
 record MarkDataRestoredCommand(LauncherSettings settings, RestoreOptions options, Consumer<String> say) {
-    void mark() throws IOException, SQLException {
-        Instant backup = moment();
+    void mark(String time) throws IOException, SQLException {
+        Instant backup = moment(time);
         if (Files.notExists(settings.home().resolve("chain/genesis.json"))) {
             throw new StartFailedException(settings.home() + " has no chain: put the data back first (JITRACE_HOME)");
         }
@@ -52,12 +52,11 @@ record MarkDataRestoredCommand(LauncherSettings settings, RestoreOptions options
         }
     }
 
-    private Instant moment() {
+    private static Instant moment(String time) {
         try {
-            return Instant.parse(options.subject());
+            return Instant.parse(time);
         } catch (DateTimeParseException e) {
-            throw new StartFailedException(
-                    "Write the time of the copy like 2026-03-01T02:00:00Z, not " + options.subject(), e);
+            throw new StartFailedException("Write the time of the copy like 2026-03-01T02:00:00Z, not " + time, e);
         }
     }
 }

@@ -4,7 +4,6 @@ import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
-import java.util.List;
 import java.util.function.Consumer;
 
 /** {@code recovery-key}: hands the private half to the operator, and removes it from the machine when they have shown their copy. */
@@ -15,13 +14,12 @@ record RecoveryKeyCommand(RecoveryKeyStore store, InputStream input, Consumer<St
 
     private static final String INPUT = "The standard input";
 
-    void run(List<String> arguments) throws IOException {
-        switch (String.join(" ", arguments)) {
-            case "show" -> show();
-            case "confirm" -> confirm();
-            case "new" -> renew();
-            case "use" -> use();
-            default -> throw new StartFailedException("usage: recovery-key show | confirm < KEY | new | use < KEY");
+    void run(RecoveryKeyAction action) throws IOException {
+        switch (action) {
+            case SHOW -> show();
+            case CONFIRM -> confirm();
+            case NEW -> renew();
+            case USE -> use();
         }
     }
 

@@ -9,7 +9,6 @@ import com.jitrace.launcher.settings.LauncherSettings;
 import com.jitrace.launcher.trouble.StartFailedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -18,11 +17,7 @@ final class EarCommand {
     private EarCommand() {}
 
     /** A start goes on without a refused pack. Here a person is waiting, so nothing is written that lacks a brand's rules. */
-    static int run(UnpackedInstallation installation, List<String> arguments, Consumer<String> say) {
-        if (arguments.size() != 1 || !arguments.getFirst().endsWith(".ear")) {
-            say.accept("usage: ear FILE.ear");
-            return CommandLine.WRONG_USE;
-        }
+    static void run(UnpackedInstallation installation, Path target, Consumer<String> say) {
         LauncherSettings settings = installation.settings();
         Path application = settings.application().war();
         Path folder = settings.plugins().folder();
@@ -36,11 +31,10 @@ final class EarCommand {
             throw new StartFailedException(
                     "No EAR was written. Replace or remove the refused files, and run this again");
         }
-        Path target = Path.of(arguments.getFirst()).toAbsolutePath();
+
         EarWriter.write(
                 application, packs.accepted().stream().collect(Collectors.toMap(Accepted::id, Accepted::file)), target);
         say.accept(
                 "wrote " + target + "; to deploy it, see " + installation.root().resolve("docs/operate/ear.md"));
-        return CommandLine.DONE;
     }
 }

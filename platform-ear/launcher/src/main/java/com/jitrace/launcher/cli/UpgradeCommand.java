@@ -3,41 +3,30 @@ package com.jitrace.launcher.cli;
 import com.jitrace.launcher.home.RunningLauncher;
 import com.jitrace.launcher.process.ShellCommands;
 import com.jitrace.launcher.settings.BackupSchedule;
-import com.jitrace.launcher.settings.LauncherSettings;
 import com.jitrace.launcher.trouble.StartFailedException;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /**
  * Prepares the change to a newer archive, also while JiTrace runs: makes a backup, lets the new version check this machine,
  * and says what is left to do. It replaces nothing itself: the program belongs to root, and this runs as the user who owns the data.
  */
 final class UpgradeCommand {
-    /** Makes a backup and returns its exit code. */
-    @FunctionalInterface
-    interface Backup {
-        int make(LauncherSettings settings, List<String> arguments, Consumer<String> say);
-    }
+    private final IntSupplier backup;
 
-    private final Backup backup;
-
-    UpgradeCommand(Backup backup) {
+    /** @param backup makes a backup and returns its exit code */
+    UpgradeCommand(IntSupplier backup) {
         this.backup = backup;
     }
 
-    /** @param arguments the folder of the new archive, then what the backup wants to know */
-    int run(UnpackedInstallation installation, List<String> arguments, Consumer<String> say) {
-        if (arguments.isEmpty()) {
-            throw new StartFailedException("name the folder of the new archive, like /opt/jitrace-2.0.0");
-        }
-        Path next = Path.of(arguments.get(0)).toAbsolutePath().normalize();
+    /** @param next the absolute path of the new archive's folder */
+    void run(UnpackedInstallation installation, Path next, Consumer<String> say) {
         Version version = newer(installation, next);
-
-        if (backup.make(installation.settings(), arguments.subList(1, arguments.size()), say) != CommandLine.DONE) {
+        if (backup.getAsInt() != CommandLine.DONE) {
             throw new StartFailedException("there is no backup, so nothing was changed");
         }
         if (!healthy(installation, next)) {
@@ -45,7 +34,6 @@ final class UpgradeCommand {
                     + " finds something wrong here: correct it and try again, or start" + " this version as before");
         }
         sayWhatIsLeft(installation, next, say);
-        return CommandLine.DONE;
     }
 
     private static Version newer(UnpackedInstallation installation, Path next) {

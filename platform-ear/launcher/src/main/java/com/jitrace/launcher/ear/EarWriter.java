@@ -23,9 +23,9 @@ public final class EarWriter {
     private static final Pattern CHAIN = Pattern.compile("chain-ejb-.*");
 
     /** What the module {@code ear} has in {@code lib/}; EarIT compares the two. */
-    private static final Pattern SHARED =
-            Pattern.compile("(AmazonCorrettoCryptoProvider|antlr4-runtime|bc(pkix|prov|util)|byte-buddy"
-                    + "|customization-spi|flyway|hibernate|jboss-logging|jspecify|ratis|rocksdbjni|slf4j|sql)-.*");
+    private static final Pattern SHARED = Pattern.compile(
+            "(AmazonCorrettoCryptoProvider|antlr4-runtime|bc(pkix|prov|util)|byte-buddy"
+                    + "|customization-spi|flyway|hibernate|jboss-logging|jspecify|picocli|ratis|rocksdbjni|slf4j|sql)-.*");
 
     private EarWriter() {}
 

@@ -55,16 +55,9 @@ public final class DatabasePlacementCommands {
         return "  " + placement.id() + "  " + (placement.name().isEmpty() ? "(not admitted)" : placement.name()) + move;
     }
 
-    /** @param arguments the organisation's name or id, and the number of the target */
-    public static void move(LauncherSettings settings, List<String> arguments, Consumer<String> say) {
-        if (arguments.size() != 2 || !arguments.get(1).matches("[1-9][0-9]?")) {
-            throw new StartFailedException(
-                    "takes an organisation's name or id and a server's number, like: move \"Acme Ltd\" 2");
-        }
-        run(
-                settings,
-                servers -> new OrganisationDatabaseMover(servers, say)
-                        .move(arguments.get(0), Integer.parseInt(arguments.get(1))));
+    /** @param organisation its name or id */
+    public static void move(LauncherSettings settings, String organisation, int server, Consumer<String> say) {
+        run(settings, servers -> new OrganisationDatabaseMover(servers, say).move(organisation, server));
     }
 
     private static void run(LauncherSettings settings, Work work) {

@@ -68,8 +68,8 @@ class AccessFileRestorerTest {
     private boolean isLast(String folder, Instant written, List<String> laterEntries) throws IOException {
         LauncherSettings settings = LauncherSettings.from(
                 name -> name.equals("JITRACE_HOME") ? place.resolve("home").toString() : "");
-        RestoreOptions options = RestoreOptions.read(
-                "restore", List.of("file", "--newer", place.resolve("old").toString()));
+        RestoreOptions options =
+                new RestoreOptions(false, Optional.of(place.resolve("old").toString()), List.of());
         return new AccessFileRestorer(settings, options, line -> {})
                 .isLast(
                         new AccessFile(

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,9 +34,9 @@ class BackupCommandsTest {
         return LauncherSettings.from(name -> all.getOrDefault(name, ""));
     }
 
-    private String backup(String... arguments) {
+    private String backup(Path target) {
         said.clear();
-        assertThat(BackupCommands.backup(settings(), List.of(arguments), said::add))
+        assertThat(BackupCommands.backup(settings(), Optional.of(target), true, said::add))
                 .isEqualTo(1);
         assertThat(said).hasSize(1);
         return said.get(0);
@@ -43,12 +44,13 @@ class BackupCommandsTest {
 
     private String restore(Path file) throws IOException {
         Path keyFile = Files.writeString(place.resolve("key.asc"), key.text());
-        return restore(file.toString(), "--without-newer", "--recovery-key", keyFile.toString());
+        return restore(file, List.of(keyFile));
     }
 
-    private String restore(String... arguments) {
+    private String restore(Path file, List<Path> keys) {
         said.clear();
-        assertThat(BackupCommands.restore(settings(), List.of(arguments), said::add))
+        assertThat(BackupCommands.restore(
+                        settings(), file, new RestoreOptions(false, Optional.empty(), keys), said::add))
                 .isEqualTo(1);
         assertThat(said).hasSize(1);
         return said.get(0);
@@ -66,10 +68,9 @@ class BackupCommandsTest {
 
     @Test
     void aBackupNeedsAPlaceAndSomethingToBackUp() {
-        assertThat(backup("one", "two")).startsWith("usage: backup");
-        assertThat(backup("--all")).startsWith("usage: backup");
-        assertThat(backup(place.resolve("backup.zip").toString())).contains("a backup's name ends with .tar.gz");
-        assertThat(backup(place.toString())).contains("There is nothing to back up in " + place.resolve("home"));
+
+        assertThat(backup(place.resolve("backup.zip"))).contains("a backup's name ends with .tar.gz");
+        assertThat(backup(place)).contains("There is nothing to back up in " + place.resolve("home"));
         assertThat(place.resolve("home")).doesNotExist();
     }
 
@@ -102,7 +103,7 @@ class BackupCommandsTest {
         try (InputStream content = new BackupDecryptor(List.of(key)).open(file)) {
             Files.copy(content, place.resolve("jitrace-20000101-000000.tar.gz"));
         }
-        assertThat(restore(place.toString(), "--without-newer"))
+        assertThat(restore(place, List.of()))
                 .as("it is read up to the check of the folder")
                 .contains("has data already: db");
     }
@@ -121,26 +122,15 @@ class BackupCommandsTest {
     }
 
     @Test
-    void leavingOutTheNewerChainMustBeAskedFor() throws IOException {
-        String file = written(BackupManifest.NAME, "jitrace-backup 1").toString();
-        assertThat(restore(file, "--keep-keys")).contains("Add --newer", "or --without-newer");
-        assertThat(restore(file, "--without-newer", "--newer", "old")).startsWith("usage: restore");
-        assertThat(BackupCommands.markRestored(settings(), List.of("2026-01-01T00:00:00Z"), said::add))
-                .isEqualTo(1);
-        assertThat(said.getLast()).contains("or --without-newer");
-    }
-
-    @Test
     void aBackupOpensOnlyWithItsKeyAndOnlyUnchanged() throws IOException {
         Path file = written(BackupManifest.NAME, "jitrace-backup 2\n");
         assertThatThrownBy(() -> new GZIPInputStream(new ByteArrayInputStream(Files.readAllBytes(file))))
                 .isInstanceOf(IOException.class);
         Path other = Files.writeString(
                 place.resolve("other.asc"), RecoveryKey.generate().text());
-        assertThat(restore(file.toString(), "--without-newer", "--recovery-key", other.toString()))
+        assertThat(restore(file, List.of(other)))
                 .contains("is encrypted to the recovery key " + key.publicHalf().id());
-        assertThat(restore(file.toString(), "--without-newer", "--recovery-key", file.toString()))
-                .contains("is no recovery key");
+        assertThat(restore(file, List.of(file))).contains("is no recovery key");
 
         byte[] bytes = Files.readAllBytes(file);
         assertThat(restore(Files.write(file, Arrays.copyOf(bytes, bytes.length - 30))))

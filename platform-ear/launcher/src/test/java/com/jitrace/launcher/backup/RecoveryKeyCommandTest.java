@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,7 +67,7 @@ class RecoveryKeyCommandTest {
                         new RecoveryKeyStore(home),
                         new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
                         said::add)
-                .run(List.of(command));
+                .run(RecoveryKeyAction.valueOf(command.toUpperCase(Locale.ROOT)));
         return String.join("\n", said);
     }
 }

@@ -23,6 +23,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandLineTest {
     @TempDir
@@ -44,11 +47,93 @@ class CommandLineTest {
     void everyCommandStandsInTheHelp() {
         assertThat(run("--help")).isZero();
         assertThat(said()).contains("  start ", "  stop ", "  status ", "  doctor ");
+        String help = said();
+        assertThat(run("-h")).isZero();
+        assertThat(said()).isEqualTo(help);
         assertThat(run("begin")).isEqualTo(CommandLine.WRONG_USE);
-        assertThat(said()).contains("There is no command begin");
+        assertThat(said()).contains("'begin'", "  doctor ");
         assertThat(run()).isEqualTo(CommandLine.WRONG_USE);
         assertThat(run("doctor", "now")).isEqualTo(CommandLine.FAILED);
-        assertThat(said()).contains("takes no arguments, and got now");
+        assertThat(said()).contains("'now'", "Usage: bin/jitrace doctor");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "start",
+                "stop",
+                "status",
+                "doctor",
+                "first-brand",
+                "backup",
+                "recovery-key",
+                "restore",
+                "mark-restored",
+                "replace-key",
+                "servers",
+                "move",
+                "ear",
+                "upgrade"
+            })
+    void aCommandHasItsOwnHelpWhichNeedsNoSettings(String command) throws IOException {
+        Files.delete(conf);
+        assertThat(run(command, "--help")).isZero();
+        assertThat(said()).startsWith("Usage: bin/jitrace " + command);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1,start --now",
+        "1,stop now",
+        "1,status now",
+        "1,replace-key now",
+        "1,servers all",
+        "1,backup one two",
+        "1,backup --all",
+        "1,backup --scheduled one",
+        "1,recovery-key",
+        "1,recovery-key burn",
+        "1,restore",
+        "1,restore a --newer b --without-newer",
+        "1,mark-restored",
+        "1,move Acme",
+        "1,move Acme 0",
+        "1,upgrade",
+        "2,ear",
+        "2,ear a.zip",
+        "2,first-brand --name a --prefix 1 --admin b --days -1",
+        "2,first-brand --name a --prefix 1 --admin b --codes many"
+    })
+    void wrongUsePrintsTheUsage(int code, String line) {
+        assertThat(run(line.split(" "))).isEqualTo(code);
+        assertThat(said()).contains("Usage: bin/jitrace " + line.split(" ")[0]);
+    }
+
+    @Test
+    void aValueMayBeginWithAHyphenOrAnAtSign() throws IOException {
+        run("move", "-hot Ltd", "2");
+        assertThat(said()).contains("start JiTrace first");
+        run("first-brand", "--name", "-hot Ltd", "--prefix", "4012345", "--admin", "@" + conf);
+        assertThat(said()).contains("start it first");
+    }
+
+    @Test
+    void anUpgradeMakesItsBackupInTheNamedPlace() throws IOException {
+        Path script =
+                Files.createFile(Files.createDirectory(root.resolve("bin")).resolve("jitrace"));
+        assertThat(script.toFile().setExecutable(true)).isTrue();
+        Files.writeString(root.resolve("VERSION"), "1.0.0");
+        assertThat(run("upgrade", root.toString(), root.resolve("a.zip").toString()))
+                .isEqualTo(CommandLine.FAILED);
+        assertThat(said()).contains("a.zip is no folder", "there is no backup");
+    }
+
+    @Test
+    void leavingOutTheNewerChainMustBeAskedFor() {
+        assertThat(run("restore", "a.tar.gz", "--keep-keys")).isEqualTo(CommandLine.FAILED);
+        assertThat(said()).contains("Add --newer", "or --without-newer");
+        assertThat(run("mark-restored", "2026-01-01T00:00:00Z")).isEqualTo(CommandLine.FAILED);
+        assertThat(said()).contains("or --without-newer");
     }
 
     @Test
@@ -272,7 +357,7 @@ class CommandLineTest {
     @Test
     void theFirstBrandNeedsItsOptionsAndARunningInstallation() {
         assertThat(run("first-brand", "--name", "Tea", "--prefix", "4012345")).isEqualTo(CommandLine.WRONG_USE);
-        assertThat(said()).startsWith("usage: first-brand");
+        assertThat(said()).contains("--admin", "Usage: bin/jitrace first-brand");
         assertThat(run("first-brand", "--name", "Tea", "--prefix", "4012345", "--admin", "mei"))
                 .isEqualTo(CommandLine.FAILED);
         assertThat(said()).contains("start it first");
@@ -281,7 +366,7 @@ class CommandLineTest {
     @Test
     void aRestoreNamesItsOptions() {
         assertThat(run("restore", "a.tar.gz", "--newer")).isEqualTo(CommandLine.FAILED);
-        assertThat(said()).startsWith("usage: restore").contains("--keep-keys");
+        assertThat(said()).contains("Usage: bin/jitrace restore", "--keep-keys");
         assertThat(run("mark-restored", "yesterday", "--without-newer")).isEqualTo(CommandLine.FAILED);
         assertThat(said()).contains("like 2026-03-01T02:00:00Z");
     }

@@ -19,7 +19,7 @@ class UpgradeCommandTest {
     private Path place;
 
     private final List<String> said = new ArrayList<>();
-    private final List<List<String>> backups = new ArrayList<>();
+    private int backups;
     private int backupEndsWith = CommandLine.DONE;
     private UnpackedInstallation installation;
 
@@ -35,8 +35,8 @@ class UpgradeCommandTest {
     @Test
     void aBackupComesFirstAndThenWhatIsLeftToDo() throws IOException {
         Path next = archive("1.10.0", 0);
-        assertThat(upgrade(next.toString(), "/backups")).isZero();
-        assertThat(backups).containsExactly(List.of("/backups"));
+        upgrade(next.toString());
+        assertThat(backups).isOne();
         assertThat(String.join("\n", said))
                 .contains("cp " + installation.root() + "/etc/jitrace.conf " + next + "/etc/jitrace.conf")
                 .contains("mv " + installation.root() + "/work " + next + "/work")
@@ -57,28 +57,28 @@ class UpgradeCommandTest {
     @Test
     void whatIsNoNewerArchiveIsRefusedBeforeTheBackup() throws IOException {
         String older = archive("1.1.9", 0).toString();
-        assertThatThrownBy(() -> upgrade()).hasMessageContaining("name the folder");
+
         assertThatThrownBy(() -> upgrade(place.toString())).hasMessageContaining("no unpacked archive");
         assertThatThrownBy(() -> upgrade(older)).hasMessageContaining("older than this one (1.2.0)");
-        assertThat(backups).isEmpty();
+        assertThat(backups).isZero();
     }
 
     @Test
     void aRunningInstallationIsStoppedOnlyAfterItsBackup() throws IOException {
         String next = archive("2.0.0", 0).toString();
         try (DataFolder running = DataFolder.open(installation.settings().home(), line -> {})) {
-            assertThat(upgrade(next)).isZero();
+            upgrade(next);
         }
-        assertThat(backups).hasSize(1);
+        assertThat(backups).isOne();
         assertThat(said.get(1)).contains("systemctl stop jitrace");
     }
 
-    private int upgrade(String... arguments) {
-        return new UpgradeCommand((settings, more, say) -> {
-                    backups.add(more);
+    private void upgrade(String folder) {
+        new UpgradeCommand(() -> {
+                    backups++;
                     return backupEndsWith;
                 })
-                .run(installation, List.of(arguments), said::add);
+                .run(installation, Path.of(folder), said::add);
     }
 
     /** An archive whose doctor notes what it was asked and ends with this code. */

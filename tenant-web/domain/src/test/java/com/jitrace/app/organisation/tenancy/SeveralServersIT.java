@@ -67,7 +67,7 @@ class SeveralServersIT {
         try (SecondServer leaving = second) {
             Sql away = Sql.of("SELECT organisation_id FROM placement WHERE server = 2");
             for (String id : APPLICATION.the(Databases.class).control(away::texts)) {
-                DatabasePlacementCommands.move(leaving.settings(), List.of(id, "1"), line -> {});
+                DatabasePlacementCommands.move(leaving.settings(), id, 1, line -> {});
                 APPLICATION
                         .the(Databases.class)
                         .read(new OrganisationId(id), Sql.of("SELECT height FROM rm_cursor")::number);
@@ -231,7 +231,7 @@ class SeveralServersIT {
             second.join();
         }
         assertThatThrownBy(() -> move(3)).hasMessageContaining("JITRACE_DB_3_URL");
-        assertThatThrownBy(() -> DatabasePlacementCommands.move(second.settings(), List.of("Nobody", "1"), said::add))
+        assertThatThrownBy(() -> DatabasePlacementCommands.move(second.settings(), "Nobody", 1, said::add))
                 .hasMessageContaining("No organisation has the name");
         execute(1, "DELETE FROM jitracecontrol.database_server WHERE number = 1");
         try {
@@ -321,12 +321,12 @@ class SeveralServersIT {
     }
 
     private void move(int target) {
-        DatabasePlacementCommands.move(second.settings(), List.of(brand.name(), String.valueOf(target)), said::add);
+        DatabasePlacementCommands.move(second.settings(), brand.name(), target, said::add);
     }
 
     /** Runs the action when the command announces this step. */
     private void move(int target, String step, Runnable action) {
-        DatabasePlacementCommands.move(second.settings(), List.of(brand.id().value(), String.valueOf(target)), line -> {
+        DatabasePlacementCommands.move(second.settings(), brand.id().value(), target, line -> {
             said.add(line);
             if (line.contains(step)) {
                 action.run();

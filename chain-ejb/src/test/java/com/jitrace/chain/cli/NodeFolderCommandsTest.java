@@ -11,13 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalInt;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The output of the commands for nodes' folders, and their messages for wrong arguments. */
-class NodeMembershipCommandTest {
+class NodeFolderCommandsTest {
     @TempDir
     Path folder;
 
@@ -33,22 +32,22 @@ class NodeMembershipCommandTest {
         return folder.resolve(name);
     }
 
-    private OptionalInt run(String... words) {
+    private int run(String... words) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        OptionalInt exit = NodeMembershipCommand.run(List.of(words), new PrintStream(out), new PrintStream(err));
+        int exit = Main.run(List.of(words), new PrintStream(out), new PrintStream(err));
         said = out.toString(StandardCharsets.UTF_8);
         errors = err.toString(StandardCharsets.UTF_8);
         return exit;
     }
 
     private void done(String... words) {
-        assertThat(run(words)).as(errors).hasValue(0);
+        assertThat(run(words)).as(errors).isZero();
         assertThat(errors).isEmpty();
     }
 
     private void refused(String because, String... words) {
-        assertThat(run(words)).hasValue(1);
+        assertThat(run(words)).isEqualTo(1);
         assertThat(errors).startsWith("refused: ").contains(because).doesNotContain("Exception");
         assertThat(said).isEmpty();
     }
@@ -127,9 +126,9 @@ class NodeMembershipCommandTest {
     }
 
     @Test
-    void whatIsNoneOfTheseCommandsIsLeftToOthers() {
-        assertThat(run()).isEmpty();
-        assertThat(run("peer", "too", "few")).isEmpty();
-        assertThat(run("report", home("v1").toString())).isEmpty();
+    void aValueMayBeginWithAHyphenOrAnAtSign() throws IOException {
+        String file = "@" + Files.writeString(folder.resolve("words"), "9001");
+        refused(file + " is no port", "peer", home("v1").toString(), "v2.test/net", file, "9002");
+        refused("--x is no port", "peer", home("v1").toString(), "v2.test/net", "--x", "9002");
     }
 }
