@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /** Names of regions (ISO 3166-2) in the product's languages. */
 public final class Regions {
@@ -237,11 +238,10 @@ public final class Regions {
     }
 
     private static int nearness(String wanted, String[] names) {
-        return Math.min(
-                EditDistance.distance(wanted, SpellingNormaliser.fold(names[0])),
-                Math.min(
-                        EditDistance.distance(wanted, SpellingNormaliser.fold(names[1])),
-                        EditDistance.distance(wanted, SpellingNormaliser.fold(names[2]))));
+        return Arrays.stream(names, 0, 3)
+                .mapToInt(name -> LevenshteinDistance.getDefaultInstance().apply(wanted, SpellingNormaliser.fold(name)))
+                .min()
+                .orElseThrow();
     }
 
     /** Any area as its readers write it: "Shantou, Guangdong, China", or 广东省汕头市. An unknown code is returned unchanged. */

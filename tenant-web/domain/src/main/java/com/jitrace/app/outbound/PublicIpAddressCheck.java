@@ -1,47 +1,40 @@
 package com.jitrace.app.outbound;
 
+import inet.ipaddr.IPAddress;
+import inet.ipaddr.IPAddressNetwork.IPAddressGenerator;
+import inet.ipaddr.IPAddressString;
 import java.net.InetAddress;
-import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Tells public addresses from those that IANA's special-purpose registries (RFC 6890) reserve. */
 final class PublicIpAddressCheck {
-    /** @param prefix the first bytes in hex */
-    private record Network(String prefix, int bits) {
-        boolean contains(int firstFourBytes) {
-            int start = Integer.parseUnsignedInt(prefix, 16) << (Integer.SIZE - 4 * prefix.length());
-            return (start ^ firstFourBytes) >>> (Integer.SIZE - bits) == 0;
-        }
-    }
-
-    private static final List<Network> RESERVED_V4 = List.of(
-            new Network("00", 8), // this network
-            new Network("0a", 8), // 10/8
-            new Network("6440", 10), // 100.64/10, shared by a provider's customers
-            new Network("7f", 8), // loopback
-            new Network("a9fe", 16), // link-local
-            new Network("ac10", 12), // 172.16/12
-            new Network("c00000", 24), // protocol assignments
-            new Network("c00002", 24), // documentation
-            new Network("c0a8", 16), // 192.168/16
-            new Network("c612", 15), // benchmarks
-            new Network("c63364", 24), // documentation
-            new Network("cb0071", 24), // documentation
-            new Network("e0", 3)); // multicast and above
-
-    private static final Network GLOBAL_V6 = new Network("20", 3);
-    private static final List<Network> RESERVED_V6 = List.of(
-            new Network("2001", 23), // protocol assignments, Teredo among them
-            new Network("20010db8", 32), // documentation
-            new Network("2002", 16)); // 6to4, which can wrap a private address
+    private static final IPAddress GLOBAL_V6 = new IPAddressString("2000::/3").getAddress();
+    private static final List<IPAddress> RESERVED = Stream.of(
+                    "0.0.0.0/8", // this network
+                    "10.0.0.0/8", // private
+                    "100.64.0.0/10", // shared by a provider's customers
+                    "127.0.0.0/8", // loopback
+                    "169.254.0.0/16", // link-local
+                    "172.16.0.0/12", // private
+                    "192.0.0.0/24", // protocol assignments
+                    "192.0.2.0/24", // documentation
+                    "192.168.0.0/16", // private
+                    "198.18.0.0/15", // benchmarks
+                    "198.51.100.0/24", // documentation
+                    "203.0.113.0/24", // documentation
+                    "224.0.0.0/3", // multicast and above
+                    "2001::/23", // protocol assignments, Teredo among them
+                    "2001:db8::/32", // documentation
+                    "2002::/16") // 6to4, which can wrap a private address
+            .map(network -> new IPAddressString(network).getAddress())
+            .toList();
 
     private PublicIpAddressCheck() {}
 
     static boolean is(InetAddress address) {
-        byte[] bytes = address.getAddress();
-        int start = ByteBuffer.wrap(bytes).getInt();
-        return bytes.length == Integer.BYTES
-                ? RESERVED_V4.stream().noneMatch(network -> network.contains(start))
-                : GLOBAL_V6.contains(start) && RESERVED_V6.stream().noneMatch(network -> network.contains(start));
+        IPAddress asked = new IPAddressGenerator().from(address.getAddress());
+        return (asked.isIPv4() || GLOBAL_V6.contains(asked))
+                && RESERVED.stream().noneMatch(network -> network.contains(asked));
     }
 }

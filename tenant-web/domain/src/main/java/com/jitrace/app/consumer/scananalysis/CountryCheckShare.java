@@ -1,5 +1,7 @@
 package com.jitrace.app.consumer.scananalysis;
 
+import org.apache.commons.math3.distribution.BinomialDistribution;
+
 /**
  * How many of some checked items were in one foreign country, or in any.
  *
@@ -32,7 +34,7 @@ public record CountryCheckShare(String country, int items, int checked) {
         return items > thresholds.divertedItems()
                 && 2 * percent() >= thresholds.divertedPercent()
                 && items > 2 * usual * checked
-                && BinomialDistribution.chanceOfAtLeast(items, checked, usual) < CHANCE_MAX;
+                && 1 - new BinomialDistribution(null, checked, usual).cumulativeProbability(items - 1) < CHANCE_MAX;
     }
 
     /** Whether that is clearly more than half. */

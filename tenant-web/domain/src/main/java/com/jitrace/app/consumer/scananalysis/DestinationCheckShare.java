@@ -1,5 +1,7 @@
 package com.jitrace.app.consumer.scananalysis;
 
+import org.apache.commons.math3.distribution.BinomialDistribution;
+
 /**
  * How many of some items were checked in one destination: a city outside their territory, or another region of its country.
  *
@@ -36,12 +38,12 @@ public record DestinationCheckShare(int items, int checked) {
         return Math.max(ITEMS_MIN, thresholds.divertedItems());
     }
 
-    /** What this share of other partners' goods lets expect of an honest partner, from 0 to 1. */
+    /** Returns the share, from 0 to 1, that is expected of an honest partner if other partners have this one. */
     public double asUsual() {
         return asUsual(ASSUMED_ITEMS);
     }
 
-    /** The same for the capital of their region, where many presents go. */
+    /** Returns the share that is expected in the capital of their region, where many presents go. */
     public double asUsualInCapital() {
         return asUsual(ASSUMED_ITEMS_IN_CAPITAL);
     }
@@ -51,7 +53,7 @@ public record DestinationCheckShare(int items, int checked) {
                 (double) (items + assumedItems) / (checked + ASSUMED_CHECKED), USUAL_SHARE_MIN, USUAL_SHARE_MAX);
     }
 
-    /** The same share with the weight of fewer observations, because the items of one case travel together. */
+    /** Returns this share with the weight of fewer observations, because the items of one case travel together. */
     public DestinationCheckShare asTrips(int trips) {
         return trips >= items || trips == 0
                 ? this
@@ -74,6 +76,6 @@ public record DestinationCheckShare(int items, int checked) {
     /** Whether presents, travellers and wrong positions do not explain so many. */
     public boolean standsOutFrom(double usual) {
         return items > TIMES_USUAL_MIN * usual * checked
-                && BinomialDistribution.chanceOfAtLeast(items, checked, usual) < CHANCE_MAX;
+                && 1 - new BinomialDistribution(null, checked, usual).cumulativeProbability(items - 1) < CHANCE_MAX;
     }
 }

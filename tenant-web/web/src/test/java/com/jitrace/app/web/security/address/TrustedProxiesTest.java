@@ -149,6 +149,8 @@ class TrustedProxiesTest {
         "2001:db8::/33,2001:db8:7fff::1,2001:db8:8000::1",
         "::1/128,::1,::2",
         "10.1.2.3/8,10.200.0.1,11.1.2.3",
+        "::ffff:10.1.2.3,10.1.2.3,10.1.2.4",
+        "10.1.2.3,::ffff:10.1.2.3,::10.1.2.3",
     })
     void aNetworkEndsAtItsLastAddress(String network, String inside, String outside) {
         TrustedProxies one = TrustedProxies.read(network);
@@ -157,7 +159,7 @@ class TrustedProxiesTest {
                 .isEqualTo(address(outside));
     }
 
-    /** The launcher's LauncherSettingsTest has the same values. */
+    /** The launcher checks the setting too; see LauncherSettingsTest. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -171,6 +173,10 @@ class TrustedProxiesTest {
                 "10.0.0.0/08",
                 "10.0.0.0/",
                 "::1/129",
+                "00001::1",
+                "010.0.0.1",
+                "10.0.0.1-9",
+                "10.0.0.0/255.0.0.0",
                 "[::1]",
                 "fe80::1%eth0",
                 "10.0.0.256",
