@@ -5,9 +5,10 @@
   <artifactId>ear-web</artifactId>
   <packaging>war</packaging>
   <name>Web module of the EAR</name>
-  <description>tenant-web with the packs fixed at build; what the EAR keeps in lib/ is left out</description>
+  <description>tenant-web with the demo, and the packs fixed at build; what the EAR keeps in lib/ is left out</description>
   <dependencies>
     <dependency><groupId>com.jitrace</groupId><artifactId>tenant-web</artifactId><type>war</type></dependency>
+    <dependency><groupId>com.jitrace</groupId><artifactId>tenant-demo</artifactId></dependency>
     <dependency><groupId>com.jitrace</groupId><artifactId>shipped-packs</artifactId><version>${project.version}</version><type>pom</type></dependency>
   </dependencies>
   <build>

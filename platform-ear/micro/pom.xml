@@ -5,9 +5,10 @@
   <artifactId>micro</artifactId>
   <packaging>war</packaging>
   <name>Assembly for Payara Micro</name>
-  <description>tenant-web, chain-ejb and every library in one WAR, exploded in target/jitrace for the launcher. The packs, the pool and its driver come from the launcher.</description>
+  <description>tenant-web, the demo, chain-ejb and every library in one WAR, exploded in target/jitrace for the launcher. The packs, the pool and its driver come from the launcher.</description>
   <dependencies>
     <dependency><groupId>com.jitrace</groupId><artifactId>tenant-web</artifactId><type>war</type></dependency>
+    <dependency><groupId>com.jitrace</groupId><artifactId>tenant-demo</artifactId></dependency>
     <dependency><groupId>com.jitrace</groupId><artifactId>tenant-domain</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>com.jitrace</groupId><artifactId>chain-ejb</artifactId></dependency>
     <dependency><groupId>com.jitrace</groupId><artifactId>sql</artifactId></dependency>

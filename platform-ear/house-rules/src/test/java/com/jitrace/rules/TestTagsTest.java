@@ -14,7 +14,12 @@ import org.junit.jupiter.api.Test;
 /** Any tag takes an integration test out of {@code .ci/run}, and no report would miss it. */
 class TestTagsTest {
     private static final List<String> MODULES = List.of(
-            "chain-ejb", "platform-ear/acceptance", "platform-ear/launcher", "tenant-web/domain", "tenant-web/web");
+            "chain-ejb",
+            "platform-ear/acceptance",
+            "platform-ear/launcher",
+            "tenant-web/demo",
+            "tenant-web/domain",
+            "tenant-web/web");
     private static final Pattern TAGS_IN_A_ROW = Pattern.compile("(@Tag\\(\"[^\"]*\"\\)\\s*)+");
     private static final Pattern TAG_OF_A_RUN = Pattern.compile(
             "\"(always|everyday|benchmark|guide-pictures|deep-(chain|installation|databases|connectors|app))\"");

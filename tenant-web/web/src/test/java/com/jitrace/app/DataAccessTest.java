@@ -75,7 +75,8 @@ class DataAccessTest {
     @Test
     void noColumnIsReadByItsPosition() throws IOException {
         List<Path> readers = new ArrayList<>();
-        for (Path root : List.of(Path.of("src/main/java"), Path.of("../domain/src/main/java"))) {
+        for (Path root : List.of(
+                Path.of("src/main/java"), Path.of("../domain/src/main/java"), Path.of("../demo/src/main/java"))) {
             try (Stream<Path> files = Files.walk(root)) {
                 for (Path file : files.filter(one -> one.toString().endsWith(".java") && !one.endsWith("Sql.java"))
                         .toList()) {

@@ -62,7 +62,8 @@ class OneWayTest {
     void headersOfProxiesAreReadForTheClientsAddressAlone() throws IOException {
         Pattern header = Pattern.compile("\"(X-)?Forwarded|\"X-Real-IP\"", Pattern.CASE_INSENSITIVE);
         List<String> readers = new ArrayList<>();
-        for (Path sources : List.of(Path.of("src/main/java"), Path.of("../domain/src/main/java"))) {
+        for (Path sources : List.of(
+                Path.of("src/main/java"), Path.of("../domain/src/main/java"), Path.of("../demo/src/main/java"))) {
             try (Stream<Path> files = Files.walk(sources)) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     if (header.matcher(Files.readString(file)).find()) {

@@ -52,7 +52,9 @@ public final class LiveReload {
                                 root.resolve("tenant-web/domain"),
                                 library(war, "tenant-domain-"),
                                 Optional.of(root.resolve(PROCESSOR))),
-                        new ModuleSources(web, war.resolve("WEB-INF/classes"), Optional.empty())),
+                        new ModuleSources(web, war.resolve("WEB-INF/classes"), Optional.empty()),
+                        new ModuleSources(
+                                root.resolve("tenant-web/demo"), library(war, "tenant-demo-"), Optional.empty())),
                 say);
     }
 

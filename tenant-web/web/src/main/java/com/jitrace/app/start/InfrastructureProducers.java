@@ -22,7 +22,6 @@ import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.outbound.OutboundGuard;
 import com.jitrace.app.outbound.OutboundPolicy;
 import com.jitrace.app.restore.BackupState;
-import com.jitrace.app.start.demo.DemoFileLocation;
 import com.jitrace.app.sync.chainstatus.ChainRulesService;
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
 import com.jitrace.chain.gateway.ChainGateway;
@@ -127,8 +126,9 @@ public class InfrastructureProducers {
 
     @Produces
     @Singleton
-    DemoFileLocation demoPlace() {
-        return new DemoFileLocation(
+    DemoSettings demoSettings() {
+        return new DemoSettings(
+                settings.demo(),
                 settings.home().resolve("demo.json"),
                 settings.demo() && settings.loopback(),
                 settings.demoParts(),

@@ -21,7 +21,7 @@ class CodeAccessTest {
 
     @BeforeAll
     static void readSources() throws IOException {
-        for (String root : List.of("src/main/java", "../web/src/main/java")) {
+        for (String root : List.of("src/main/java", "../web/src/main/java", "../demo/src/main/java")) {
             try (Stream<Path> files = Files.walk(Path.of(root))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     SOURCES.merge(

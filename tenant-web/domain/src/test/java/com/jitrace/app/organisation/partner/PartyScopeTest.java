@@ -15,7 +15,7 @@ class PartyScopeTest {
     @Test
     void onlyAdmissionAndTheListOfPartnershipsLookAtEveryParty() throws IOException {
         List<String> callers = new ArrayList<>();
-        for (String root : List.of("src/main/java", "../web/src/main/java")) {
+        for (String root : List.of("src/main/java", "../web/src/main/java", "../demo/src/main/java")) {
             try (Stream<Path> files = Files.walk(Path.of(root))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     if (Files.readString(file).contains("PartyScope.ANY")) {

@@ -16,6 +16,7 @@ import jakarta.servlet.Servlet;
 import jakarta.servlet.annotation.MultipartConfig;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.ws.rs.ApplicationPath;
+import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  * pages. The first test that needs it starts it, and it stops with the process.
  */
 final class TestSite {
+    /** The folder of the web module, also when the tests of the module beside it run. */
+    static final Path MODULE = Path.of("../web").toAbsolutePath().normalize();
+
     static final String API =
             RestApplication.class.getAnnotation(ApplicationPath.class).value();
     private static final String HOST = "127.0.0.1";
@@ -106,7 +110,7 @@ final class TestSite {
                 web.addServlet(servlet, path);
             }
         }
-        web.setBaseResourceAsString("src/main/webapp");
+        web.setBaseResourceAsPath(MODULE.resolve("src/main/webapp"));
         return web;
     }
 }

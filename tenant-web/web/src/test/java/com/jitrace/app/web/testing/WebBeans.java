@@ -129,21 +129,6 @@ public final class WebBeans implements Extension {
             "console.quality.ComplaintTodoSource",
             "console.quality.RecallList");
 
-    /** The demo's three tiers, and what they are made with. */
-    private static final List<String> OF_DEMO = List.of(
-            "DemoAccounts",
-            "DemoAdmission",
-            "DemoCodeExport",
-            "DemoConsents",
-            "DemoDeliveries",
-            "DemoFreightForwarder",
-            "DemoSupplierAgreements",
-            "DemoSupplyChain",
-            "DemoSupplyingBrands",
-            "DemoTierGoods",
-            "DemoTiers",
-            "DemoWorkshop");
-
     void add(@Observes BeforeBeanDiscovery discovery) {
         Stream.of(
                         PUBLIC.stream(),
@@ -152,7 +137,6 @@ public final class WebBeans implements Extension {
                         PACKAGE_PRIVATE.stream().map(WebBeans::load),
                         OF_LISTS.stream().map(WebBeans::load),
                         OF_PAGES.stream().map(WebBeans::load),
-                        OF_DEMO.stream().map(name -> loadClass("com.jitrace.app.start.demo." + name)),
                         resourcesAndProviders().stream(),
                         classesOf("rest").filter(WebBeans::hasScope))
                 .<Class<?>>flatMap(some -> some)
@@ -173,9 +157,13 @@ public final class WebBeans implements Extension {
     }
 
     private static Stream<Class<?>> classesOf(String room) {
-        File folder =
-                CompiledClasses.FOLDER.resolve((WEB + room).replace('.', '/')).toFile();
+        File folder = TestSite.MODULE
+                .resolve(CompiledClasses.FOLDER)
+                .resolve((WEB + room).replace('.', '/'))
+                .toFile();
         return Stream.of(Objects.requireNonNull(folder.list(), folder.toString()))
+                // only the build uses this package; the WAR does not have it
+                .filter(name -> !(room + "." + name).equals("rest.description"))
                 .sorted()
                 .flatMap(name -> name.matches("\\w+\\.class")
                         ? Stream.<Class<?>>of(load(room + "." + name.replace(".class", "")))
@@ -183,12 +171,9 @@ public final class WebBeans implements Extension {
     }
 
     private static Class<?> load(String name) {
-        return loadClass(WEB + name);
-    }
 
-    private static Class<?> loadClass(String name) {
         try {
-            return Class.forName(name, false, WebBeans.class.getClassLoader());
+            return Class.forName(WEB + name, false, WebBeans.class.getClassLoader());
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException(name, e);
         }
