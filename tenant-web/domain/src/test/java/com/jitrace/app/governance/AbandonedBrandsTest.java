@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 
 class AbandonedBrandsTest {
     private final TestApplication application = TestApplication.running();
-    private final Databases databases = application.the(Databases.class);
     private final OrganisationDirectory organisationDirectory = application.the(OrganisationDirectory.class);
 
     @Test
@@ -35,7 +34,7 @@ class AbandonedBrandsTest {
     }
 
     private long products(OrganisationId id) {
-        return databases.of(id, Sql.of("SELECT COUNT(*) FROM product")::number);
+        return TestSessions.inTransaction(id, Sql.of("SELECT COUNT(*) FROM product")::number);
     }
 
     private OrganisationId proposed(OrganisationId id, Duration openFor) {
@@ -47,7 +46,7 @@ class AbandonedBrandsTest {
                         List.of(),
                         CanonicalJson.EMPTY.with("organisation", id.value()))
                 .by(TestOrganisation.operator(application).person(Role.OPERATOR), now, now + openFor.toMillis());
-        return databases.control(session -> {
+        return TestSessions.inControlTransaction(session -> {
             session.persist(proposal);
             return id;
         });

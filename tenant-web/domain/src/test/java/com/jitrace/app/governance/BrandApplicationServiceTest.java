@@ -11,7 +11,6 @@ import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.partner.PartnershipState;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -20,6 +19,7 @@ import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.time.Duration;
 import java.util.List;
@@ -36,7 +36,6 @@ import org.junit.jupiter.api.Test;
 class BrandApplicationServiceTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestOrganisation BRAND = TestOrganisation.brand(APPLICATION, "Known");
-    private final Databases databases = APPLICATION.the(Databases.class);
 
     @AfterEach
     void removeApplications() {
@@ -144,7 +143,7 @@ class BrandApplicationServiceTest {
     @Test
     void aFloodDisplacesOnlyItselfAndUnvalidatedApplicationsExpire() {
         apply("Early");
-        databases.control(session -> {
+        TestSessions.inControlTransaction(session -> {
             Sql.insert(
                     session,
                     "INSERT INTO application (id, reference, legal_name, display_name, domain, prefixes, contact, login, codes, token, state, created_at, network)",
@@ -189,11 +188,10 @@ class BrandApplicationServiceTest {
                 "contact\":\"",
                 "contact\":\"The \\\"Office\\\", 酒",
                 ofBrand);
-        String id = databases
-                .control(Sql.of("SELECT id FROM proposal WHERE ?", ofBrand)::texts)
+        String id = TestSessions.inControlTransaction(Sql.of("SELECT id FROM proposal WHERE ?", ofBrand)::texts)
                 .getFirst();
         TestSweeps.control();
-        CanonicalJson content = databases.control(
+        CanonicalJson content = TestSessions.inControlTransaction(
                 session -> session.find(GovernanceProposal.class, id).content());
         assertThat(content.fields()).containsKeys("domain", "name").doesNotContainKeys("contact", "login");
     }
@@ -208,12 +206,12 @@ class BrandApplicationServiceTest {
     }
 
     private List<String> names() {
-        return databases.control(
+        return TestSessions.inControlTransaction(
                 Sql.of("SELECT display_name FROM application WHERE domain = 'applying.example'")::texts);
     }
 
     private void change(String sql, Object... values) {
-        databases.control(session -> {
+        TestSessions.inControlTransaction(session -> {
             Sql.of(sql, values).execute(session);
             return true;
         });

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.governance.tier.PartnerAdmissionService;
 import com.jitrace.app.governance.tier.PartnerForm;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -54,7 +54,7 @@ class PartnerQuotaTest {
                     "UPDATE rm_authorisation SET revoked_at = ? WHERE to_party = ?",
                     application.clock().millis() - Duration.ofDays(days).toMillis(),
                     former.party(channel.brand()));
-            application.the(Databases.class).of(channel.brand().id(), session -> {
+            TestSessions.inTransaction(channel.brand().id(), session -> {
                 revoked.execute(session);
                 return true;
             });
@@ -67,7 +67,7 @@ class PartnerQuotaTest {
         }
         Sql restored =
                 Sql.of("UPDATE rm_authorisation SET revoked_at = 0 WHERE to_party = ?", former.party(channel.brand()));
-        application.the(Databases.class).of(channel.brand().id(), session -> {
+        TestSessions.inTransaction(channel.brand().id(), session -> {
             restored.execute(session);
             return true;
         });
@@ -110,7 +110,7 @@ class PartnerQuotaTest {
     }
 
     private static void withoutForeignKeys(Sql change) {
-        TestApplication.running().the(Databases.class).control(session -> {
+        TestSessions.inControlTransaction(session -> {
             Sql.of("SET foreign_key_checks = 0").execute(session);
             try {
                 change.execute(session);

@@ -12,6 +12,7 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -24,7 +25,6 @@ class ProposalSenderTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final int ROUNDS = 8;
 
-    private final Databases databases = APPLICATION.the(Databases.class);
     private final ProposalService proposalService = APPLICATION.the(ProposalService.class);
 
     @Test
@@ -48,8 +48,9 @@ class ProposalSenderTest {
         List<Callable<List<ProposalService.View>>> readers = List.of(listing, listing, onAnotherNode, onAnotherNode);
         try (ExecutorService requests = Executors.newFixedThreadPool(readers.size())) {
             for (int round = 0; round < ROUNDS; round++) {
-                databases.of(brand.id(), Sql.of("DELETE FROM partner")::update);
-                databases.control(Sql.of("UPDATE proposal SET state = 'READY' WHERE id = ?", id)::update);
+                TestSessions.inTransaction(brand.id(), Sql.of("DELETE FROM partner")::update);
+                TestSessions.inControlTransaction(
+                        Sql.of("UPDATE proposal SET state = 'READY' WHERE id = ?", id)::update);
                 for (Future<List<ProposalService.View>> listed : requests.invokeAll(readers)) {
                     assertThat(listed.get())
                             .noneMatch(view -> view.id().equals(id) && view.state() == GovernanceProposal.State.READY);

@@ -27,12 +27,12 @@ import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.organisation.notification.UserNotificationReader;
 import com.jitrace.app.organisation.schema.TableCatalogue;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -57,13 +57,12 @@ class LeavingIT {
     private final OrganisationClosureService organisationClosureService =
             APPLICATION.the(OrganisationClosureService.class);
     private final AccountService accountService = APPLICATION.the(AccountService.class);
-    private final Databases databases = APPLICATION.the(Databases.class);
 
     @Test
     void aBrandGetsAllItsRowsCodesAndProofsAfterASecondAdministratorApproved() throws IOException {
         TestOrganisation brand = TestOrganisation.brand(APPLICATION, "Moving Out");
         String ref = brand.codes(brand.product("Last Vintage 末"), 30);
-        databases.of(brand.id(), session -> {
+        TestSessions.inTransaction(brand.id(), session -> {
             // more rows than a page has, under a key of several columns
             IntStream.range(0, 2_100)
                     .forEach(i -> Sql.of(
@@ -125,8 +124,8 @@ class LeavingIT {
 
     @Test
     void eachTableIsExportedOrLeftOutOnPurpose() {
-        List<String> tables =
-                databases.of(TestOrganisation.brand(APPLICATION, "Tabled").id(), Sql.of("SHOW TABLES")::texts);
+        List<String> tables = TestSessions.inTransaction(
+                TestOrganisation.brand(APPLICATION, "Tabled").id(), Sql.of("SHOW TABLES")::texts);
         String secrets = "organisation_key|party_key|serial_key|secret_link|webhook.*|idempotency|owner_.*|code_reader";
         String asFiles = "picture|media_part|serial_block";
         String derived = "epcis_(counter|term|entry|capture|fault|hold|movement|pending|step|submission|subscription)|"
@@ -169,7 +168,7 @@ class LeavingIT {
 
         assertThat(accountService.signIn(login, PASSWORD)).isInstanceOf(AccountService.WrongNameOrPassword.class);
         assertThat(APPLICATION.the(ApiKeyAuthenticator.class).holder(key)).isEmpty();
-        assertThat(databases.of(
+        assertThat(TestSessions.inTransaction(
                         brand.id(), Sql.of("SELECT DISTINCT CONCAT(who, subject, address) FROM security_event")::texts))
                 .containsExactlyInAnyOrder("", "JiTrace");
         assertThat(accountService.standing(brand.person(Role.BRAND_ADMIN).accountId()))
@@ -181,7 +180,7 @@ class LeavingIT {
                         .the(ProblemReportService.class)
                         .find(subject, token)
                         .isPresent());
-        assertThat(databases.of(brand.id(), Sql.of("SELECT id FROM problem_report")::texts))
+        assertThat(TestSessions.inTransaction(brand.id(), Sql.of("SELECT id FROM problem_report")::texts))
                 .as("the later report went to the operators")
                 .hasSize(1);
     }

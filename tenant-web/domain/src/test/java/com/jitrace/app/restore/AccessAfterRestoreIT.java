@@ -39,6 +39,7 @@ import com.jitrace.app.passport.grant.PassportAccessKeyService;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestPeople;
 import com.jitrace.app.testing.TestReceiver;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.text.MinuteFormat;
 import com.jitrace.launcher.backup.AccessFile;
 import com.jitrace.launcher.backup.AdministratorPasswordReset;
@@ -207,7 +208,7 @@ class AccessAfterRestoreIT extends RestoreFixture {
         assertThat(APPLICATION.the(PasswordLinkService.class).login(password)).isEmpty();
         assertThat(asAdmin(() -> APPLICATION.the(CodeDownloadService.class).fetch(codes)))
                 .isEmpty();
-        assertThat(databases.control(Sql.of(
+        assertThat(TestSessions.inControlTransaction(Sql.of(
                         "SELECT ends_at FROM support_grant WHERE organisation_id = ?",
                         brand.id().value())::texts))
                 .isEmpty();
@@ -240,7 +241,8 @@ class AccessAfterRestoreIT extends RestoreFixture {
                 .filteredOn(AccessAfterRestoreIT::signsIn)
                 .containsExactly(same);
         assertThat(works(key)).isFalse();
-        assertThat(databases.control(Sql.of("SELECT id FROM factor WHERE account_id = ?", admin.accountId())::texts))
+        assertThat(TestSessions.inControlTransaction(
+                        Sql.of("SELECT id FROM factor WHERE account_id = ?", admin.accountId())::texts))
                 .containsExactly("unused");
     }
 

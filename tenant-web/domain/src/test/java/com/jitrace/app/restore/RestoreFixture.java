@@ -4,7 +4,6 @@ import com.jitrace.app.consumer.availability.ScanVerdictService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalService;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.recall.RecallNotice;
@@ -12,6 +11,7 @@ import com.jitrace.app.supply.recall.RecallService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.launcher.backup.AccessFile;
 import com.jitrace.launcher.backup.AccessFileLine;
 import com.jitrace.launcher.backup.AccessFileWriter;
@@ -40,7 +40,6 @@ abstract class RestoreFixture {
     static final TestApplication APPLICATION = TestApplication.running();
     final TestOrganisation brand = TestOrganisation.brand(APPLICATION, "Restored");
     final SignedInUser admin = brand.person(Role.BRAND_ADMIN);
-    final Databases databases = APPLICATION.the(Databases.class);
     final RestoreReviewService restoreReviewService = APPLICATION.the(RestoreReviewService.class);
     final ScanVerdictService scanVerdictService = APPLICATION.the(ScanVerdictService.class);
     final Instant backup = APPLICATION.clock().instant();
@@ -140,7 +139,7 @@ abstract class RestoreFixture {
     }
 
     List<String> column(String query) {
-        return databases.of(brand.id(), Sql.of(query)::texts);
+        return TestSessions.inTransaction(brand.id(), Sql.of(query)::texts);
     }
 
     <T> T asAdmin(Supplier<T> work) {

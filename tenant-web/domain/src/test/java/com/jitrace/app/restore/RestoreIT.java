@@ -22,6 +22,7 @@ import com.jitrace.app.organisation.tenancy.StartRefusedException;
 import com.jitrace.app.testing.TestChain;
 import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.text.Language;
 import com.jitrace.chain.cli.ChainEntryListing;
 import com.jitrace.chain.entry.AuthorisableAct;
@@ -180,7 +181,8 @@ class RestoreIT extends RestoreFixture {
 
         restore(false, Optional.empty(), old);
 
-        assertThat(databases.of(old, Sql.of("SELECT id FROM security_event WHERE kind = 'RESTORED'")::number))
+        assertThat(TestSessions.inTransaction(
+                        old, Sql.of("SELECT id FROM security_event WHERE kind = 'RESTORED'")::number))
                 .isGreaterThan(backup.toEpochMilli());
     }
 

@@ -2,7 +2,6 @@ package com.jitrace.app.testing;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.sql.Connection;
@@ -19,8 +18,7 @@ public final class DatabaseOutage implements AutoCloseable {
         this.organisation = organisation;
         setStage("COPYING");
         // a web node learns of a move when it misses a table
-        assertThatThrownBy(() ->
-                        APPLICATION.the(Databases.class).read(organisation, Sql.of("SELECT 1 FROM moved_away")::number))
+        assertThatThrownBy(() -> TestSessions.readOnly(organisation, Sql.of("SELECT 1 FROM moved_away")::number))
                 .rootCause()
                 .hasMessageContaining("is being moved");
     }

@@ -187,7 +187,7 @@ public final class TestOrganisation {
 
     /** Ends the organisation as if its announced day had come. */
     public void leave() {
-        application.the(Databases.class).control(session -> {
+        TestSessions.inControlTransaction(session -> {
             Sql.of("UPDATE organisation SET ends_at = 1 WHERE id = ?", id.value())
                     .execute(session);
             return true;

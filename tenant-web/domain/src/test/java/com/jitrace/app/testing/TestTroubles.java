@@ -11,7 +11,6 @@ import com.jitrace.app.consumer.report.ReportedVerdict;
 import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.Language;
 import java.awt.image.BufferedImage;
@@ -63,21 +62,17 @@ public record TestTroubles(TestChannel channel) {
     /** The product's alerts of a kind, open or not, oldest first. */
     public List<Alert> alerts(AlertKind kind) {
         APPLICATION.deliverEvents();
-        return APPLICATION
-                .the(Databases.class)
-                .of(
-                        channel.brand().id(),
-                        session -> Sql.of(
-                                        "SELECT id FROM alert WHERE product_id = ? AND kind = ? ORDER BY id",
-                                        channel.product(),
-                                        kind.name())
-                                .list(session, row -> row.getLong(1))
-                                .stream()
-                                .map(id -> APPLICATION
-                                        .the(AlertRepository.class)
-                                        .find(id)
-                                        .orElseThrow())
-                                .toList());
+        return TestSessions.inTransaction(
+                channel.brand().id(),
+                session -> Sql.of(
+                                "SELECT id FROM alert WHERE product_id = ? AND kind = ? ORDER BY id",
+                                channel.product(),
+                                kind.name())
+                        .list(session, row -> row.getLong(1))
+                        .stream()
+                        .map(id ->
+                                APPLICATION.the(AlertRepository.class).find(id).orElseThrow())
+                        .toList());
     }
 
     /** A PNG file; each width gives another photo. */

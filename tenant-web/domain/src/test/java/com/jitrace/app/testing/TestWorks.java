@@ -169,11 +169,8 @@ public final class TestWorks {
     public void settle() {
         application.settleAndPublish();
         for (TestOrganisation side : List.of(maker, supplier)) {
-            List<String> refused = application
-                    .the(Databases.class)
-                    .of(
-                            side.id(),
-                            Sql.of("SELECT CONCAT(detail, statements) FROM outbox WHERE state = 'REFUSED'")::texts);
+            List<String> refused = TestSessions.inTransaction(
+                    side.id(), Sql.of("SELECT CONCAT(detail, statements) FROM outbox WHERE state = 'REFUSED'")::texts);
             assertThat(refused).isEmpty();
         }
     }

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.hibernate.Session;
 
 /** Creates a new organisation's database on the server that has the fewest. A server that fails is passed over. */
 @ApplicationScoped
@@ -15,13 +16,18 @@ class DatabaseCreator {
     private final Databases databases;
     private final DatabaseProvisioner databaseProvisioner;
     private final DatabasePlacements databasePlacements;
+    private final Session session;
 
     @Inject
     DatabaseCreator(
-            Databases databases, DatabaseProvisioner databaseProvisioner, DatabasePlacements databasePlacements) {
+            Databases databases,
+            DatabaseProvisioner databaseProvisioner,
+            DatabasePlacements databasePlacements,
+            Session session) {
         this.databases = databases;
         this.databaseProvisioner = databaseProvisioner;
         this.databasePlacements = databasePlacements;
+        this.session = session;
     }
 
     void create(OrganisationId organisation) {
@@ -33,7 +39,7 @@ class DatabaseCreator {
         Sql unused = Sql.of(
                 "SELECT COUNT(*) FROM placement p LEFT JOIN organisation o ON o.id = p.organisation_id WHERE p.organisation_id = ? AND o.id IS NULL",
                 id.value());
-        if (databases.control(unused::number) == 0) {
+        if (databases.inControlTransaction(() -> unused.number(session)) == 0) {
             return;
         }
         try {
@@ -68,7 +74,7 @@ class DatabaseCreator {
             createTables(placement);
             if (server != DatabaseServers.FIRST) {
                 // the administrator's login works there; this shows that the pool does, too
-                databases.unopened(organisation, placement, BackupCommitLock::share);
+                databases.unopened(organisation, placement, () -> BackupCommitLock.share(session));
             }
         } catch (RuntimeException e) {
             try {
@@ -86,10 +92,11 @@ class DatabaseCreator {
                 "organisation_version = ? AND read_model_version = ?", newest.organisation(), newest.readModel());
         Sql stored =
                 Sql.of("SELECT COALESCE(MAX(empty_database), '') FROM organisation_schema WHERE ?", isOfThisVersion);
-        String script = databases.control(stored::texts).getFirst();
+        String script =
+                databases.inControlTransaction(() -> stored.texts(session)).getFirst();
         String next = databaseProvisioner.create(placement, script);
         if (script.isEmpty()) {
-            databases.bookkeepingWithSession(session -> {
+            databases.bookkeeping(() -> {
                 Sql.of("UPDATE organisation_schema SET empty_database = ? WHERE ?", next, isOfThisVersion)
                         .execute(session);
                 return true;

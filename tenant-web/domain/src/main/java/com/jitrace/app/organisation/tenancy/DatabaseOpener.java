@@ -11,6 +11,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.hibernate.JDBCException;
+import org.hibernate.Session;
 import org.hibernate.exception.GenericJDBCException;
 import org.hibernate.exception.JDBCConnectionException;
 
@@ -31,17 +32,20 @@ class DatabaseOpener {
     private final Map<OrganisationId, ReentrantLock> migrating = new ConcurrentHashMap<>();
     private final Cache<DatabasePlacement, RuntimeException> failures =
             Caffeine.newBuilder().expireAfterWrite(PAUSE_AFTER_FAILURE).build();
+    private final Session session;
 
     @Inject
     DatabaseOpener(
             Databases databases,
             DatabaseProvisioner databaseProvisioner,
             UnfinishedWorkTracker unfinishedWorkTracker,
-            DatabasePlacements databasePlacements) {
+            DatabasePlacements databasePlacements,
+            Session session) {
         this.databases = databases;
         this.databaseProvisioner = databaseProvisioner;
         this.unfinishedWorkTracker = unfinishedWorkTracker;
         this.databasePlacements = databasePlacements;
+        this.session = session;
     }
 
     /** Returns where the database was last seen; only the first call asks the control database. */
@@ -112,7 +116,7 @@ class DatabaseOpener {
     private boolean isUpToDate(OrganisationId organisation, DatabasePlacement placement) {
         try {
             SchemaVersions stored = databases
-                    .unopened(organisation, placement, session -> VERSIONS.list(session, SchemaVersions::read))
+                    .unopened(organisation, placement, () -> VERSIONS.list(session, SchemaVersions::read))
                     .getFirst();
             return !databaseProvisioner.newest().isNewerThan(stored);
         } catch (JDBCConnectionException e) {

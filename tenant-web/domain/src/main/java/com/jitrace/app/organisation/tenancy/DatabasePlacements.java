@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.hibernate.Session;
 
 /** Reads and writes in the control database which server has each organisation. Only the command {@code jitrace move} changes a placement. */
 @ApplicationScoped
@@ -14,11 +15,13 @@ class DatabasePlacements {
 
     private final Databases databases;
     private final DatabaseServers servers;
+    private final Session session;
 
     @Inject
-    DatabasePlacements(Databases databases, DatabaseServers servers) {
+    DatabasePlacements(Databases databases, DatabaseServers servers, Session session) {
         this.databases = databases;
         this.servers = servers;
+        this.session = session;
     }
 
     /** Throws like a database that does not answer while the organisation is being moved, or if this node does not know its server. */
@@ -26,7 +29,7 @@ class DatabasePlacements {
         Sql query = Sql.of(
                 "SELECT server, moves, stage IN ('COPYING', 'COPIED') AS moving FROM placement WHERE organisation_id = ?",
                 organisation.value());
-        List<Row> rows = databases.readControl(session -> query.list(
+        List<Row> rows = databases.readOnlyControl(() -> query.list(
                 session,
                 row -> new Row(
                         new DatabasePlacement(organisation.databaseName(), row.getInt("server"), row.getInt("moves")),
@@ -46,7 +49,7 @@ class DatabasePlacements {
     }
 
     void add(OrganisationId organisation, int server) {
-        databases.bookkeepingWithSession(session -> {
+        databases.bookkeeping(() -> {
             Sql.of("INSERT INTO placement (organisation_id, server) VALUES (?, ?)", organisation.value(), server)
                     .execute(session);
             return true;
@@ -54,7 +57,7 @@ class DatabasePlacements {
     }
 
     void remove(OrganisationId organisation) {
-        databases.control(session -> {
+        databases.inControlTransaction(() -> {
             Sql.of("DELETE FROM organisation_activity WHERE organisation_id = ?", organisation.value())
                     .execute(session);
             Sql.of("DELETE FROM placement WHERE organisation_id = ?", organisation.value())
@@ -68,8 +71,8 @@ class DatabasePlacements {
         if (servers.logins().size() == 1) {
             return List.of(DatabaseServers.FIRST);
         }
-        Map<String, Long> counts =
-                databases.readControl(Sql.of("SELECT server, COUNT(*) FROM placement GROUP BY server")::sums);
+        Map<String, Long> counts = databases.readOnlyControl(() ->
+                Sql.of("SELECT server, COUNT(*) FROM placement GROUP BY server").sums(session));
         return servers.logins().keySet().stream()
                 .sorted(Comparator.<Integer>comparingLong(server -> counts.getOrDefault(server.toString(), 0L))
                         .thenComparing(Comparator.naturalOrder()))
@@ -79,7 +82,7 @@ class DatabasePlacements {
     /** Records the servers of the settings. Throws {@link StartRefusedException} if one with organisations is not among them. */
     void registerServers() {
         Set<Integer> known = servers.logins().keySet();
-        databases.control(session -> {
+        databases.inControlTransaction(() -> {
             int missing = (int) Sql.of("SELECT MIN(server) FROM placement WHERE server NOT IN (?)", known)
                     .number(session);
             if (missing != 0) {

@@ -2,6 +2,7 @@ package com.jitrace.app.organisation.tenancy;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import org.hibernate.Session;
 
 /** Moves the organisations' databases to this version, and notices when a newer version does that. */
 @ApplicationScoped
@@ -9,18 +10,24 @@ public class DatabaseUpgrader {
     private final Databases databases;
     private final DatabaseProvisioner databaseProvisioner;
     private final NewerSchemaGuard newerSchemaGuard;
+    private final Session session;
 
     @Inject
-    DatabaseUpgrader(Databases databases, DatabaseProvisioner databaseProvisioner, NewerSchemaGuard newerSchemaGuard) {
+    DatabaseUpgrader(
+            Databases databases,
+            DatabaseProvisioner databaseProvisioner,
+            NewerSchemaGuard newerSchemaGuard,
+            Session session) {
         this.databases = databases;
         this.databaseProvisioner = databaseProvisioner;
         this.newerSchemaGuard = newerSchemaGuard;
+        this.session = session;
     }
 
     /** Has each database migrated in the background, or when it is needed earlier. False if another node has begun that. */
     public boolean begin() {
         SchemaVersions newest = databaseProvisioner.newest();
-        return databases.control(session -> {
+        return databases.inControlTransaction(() -> {
             SchemaVersions stored = Sql.of(
                             "SELECT organisation_version, read_model_version FROM organisation_schema FOR UPDATE")
                     .list(session, SchemaVersions::read)
@@ -41,7 +48,7 @@ public class DatabaseUpgrader {
     /** Stops this node's use of the databases if a newer version has migrated them meanwhile, and returns whether it has. */
     public boolean stopIfOutdated() {
         newerSchemaGuard.setOutdated(
-                databases.readControl(session -> session.doReturningWork(databaseProvisioner::isOfNewerVersion)));
+                databases.readOnlyControl(() -> session.doReturningWork(databaseProvisioner::isOfNewerVersion)));
         return newerSchemaGuard.isOutdated();
     }
 }

@@ -98,7 +98,7 @@ public final class DeferredCommit implements AutoCloseable {
         Transaction transaction = Objects.requireNonNull(held);
         held = null;
         try (transaction) {
-            databases.withCurrent(transaction.session(), session -> {
+            databases.withCurrent(transaction.session(), () -> {
                 addition.run();
                 return true;
             });

@@ -74,7 +74,7 @@ public class EmptyReadModelPool {
         }
 
         public void inTransaction(Runnable work) {
-            databases.withoutLateCommit(() -> databases.unopened(organisation, placement, session -> {
+            databases.withoutLateCommit(() -> databases.unopened(organisation, placement, () -> {
                 work.run();
                 return true;
             }));

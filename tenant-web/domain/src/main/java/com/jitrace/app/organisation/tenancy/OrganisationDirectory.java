@@ -45,6 +45,8 @@ public class OrganisationDirectory {
 
     private final Cache<String, Party> partiesById =
             Caffeine.newBuilder().maximumSize(KNOWN_MAX).build();
+    private final OrganisationRepository organisationRepository;
+    private final Session session;
 
     @Inject
     OrganisationDirectory(
@@ -52,12 +54,16 @@ public class OrganisationDirectory {
             DatabaseCreator databaseCreator,
             PartyScopeFilter filter,
             Clock clock,
-            RandomGenerator random) {
+            RandomGenerator random,
+            OrganisationRepository organisationRepository,
+            Session session) {
         this.filter = filter;
         this.databases = databases;
         this.databaseCreator = databaseCreator;
         this.clock = clock;
         this.random = random;
+        this.organisationRepository = organisationRepository;
+        this.session = session;
     }
 
     /**
@@ -70,7 +76,7 @@ public class OrganisationDirectory {
         if (organisation.kind() != kind) {
             throw new IllegalArgumentException("an organisation of another kind has the name " + name);
         }
-        return databases.control(session -> named(session, name).orElseGet(() -> {
+        return databases.inControlTransaction(() -> selectNamed(name).orElseGet(() -> {
             session.persist(organisation);
             return organisation;
         }));
@@ -79,11 +85,11 @@ public class OrganisationDirectory {
     /** Creates a partner organisation; empty when the name is taken, also by a request at the same time. */
     public Optional<Organisation> registerNewPartner(String name) {
         Organisation partner = new Organisation(prepare(), Organisation.Kind.PARTNER, name, null, "", clock.millis());
-        Optional<Organisation> registered = databases.control(session -> {
+        Optional<Organisation> registered = databases.inControlTransaction(() -> {
             // requests take turns at the oldest row
             Sql.of("SELECT id FROM organisation ORDER BY created_at, id LIMIT 1 FOR UPDATE")
                     .texts(session);
-            if (named(session, name).isPresent()) {
+            if (selectNamed(name).isPresent()) {
                 return Optional.empty();
             }
             session.persist(partner);
@@ -97,7 +103,7 @@ public class OrganisationDirectory {
 
     /** Creates a partner for which {@link #prepare} was called; repeatable. The name gets a suffix, so that it occupies nobody's. */
     public Organisation admitPartner(OrganisationId id, String name) {
-        return databases.control(session -> Optional.ofNullable(session.find(Organisation.class, id.value()))
+        return databases.inControlTransaction(() -> Optional.ofNullable(session.find(Organisation.class, id.value()))
                 .orElseGet(() -> {
                     Organisation partner =
                             new Organisation(id, Organisation.Kind.PARTNER, name, null, "", clock.millis());
@@ -121,9 +127,9 @@ public class OrganisationDirectory {
 
     /** Admits a brand for which {@link #prepare} was called, or that was a partner, with its own party; repeatable. */
     public void admit(OrganisationId id, NewBrand who, String partyId) {
-        databases.control(session -> {
+        databases.inControlTransaction(() -> {
             Organisation before = session.find(Organisation.class, id.value());
-            named(session, who.name())
+            selectNamed(who.name())
                     .filter(other -> other.kind() == Organisation.Kind.PARTNER
                             && !other.id().equals(id))
                     .ifPresent(Organisation::freeName);
@@ -146,9 +152,9 @@ public class OrganisationDirectory {
 
     /** The party with this id; creates it if it does not exist. */
     public Party party(OrganisationId organisation, OrganisationId tenant, String kind, String partyId) {
-        return databases.control(session -> partyOf(session, organisation, tenant)
+        return databases.inControlTransaction(() -> selectParty(organisation, tenant)
                 .orElseGet(() -> {
-                    new OrganisationRepository(session).chargeTo(organisation, tenant);
+                    organisationRepository.chargeTo(organisation, tenant);
                     Party added = new Party(partyId, organisation, tenant, kind);
                     session.persist(added);
                     return added;
@@ -162,7 +168,7 @@ public class OrganisationDirectory {
                 .findFirst();
     }
 
-    private static Optional<Organisation> named(Session session, String name) {
+    private Optional<Organisation> selectNamed(String name) {
         return session.createQuery("from Organisation o where o.name = :name", Organisation.class)
                 .setParameter("name", name)
                 .uniqueResultOptional();
@@ -178,8 +184,7 @@ public class OrganisationDirectory {
         Sql query = Sql.of(
                 "SELECT COALESCE(paying_brand, id) AS payer FROM organisation WHERE id = ? AND (kind <> 'PARTNER' OR paying_brand IS NOT NULL)",
                 organisation.value());
-        return databases.readControl(
-                session -> query.first(session, row -> new OrganisationId(row.getString("payer"))));
+        return databases.readOnlyControl(() -> query.first(session, row -> new OrganisationId(row.getString("payer"))));
     }
 
     /** The party as which an organisation acts for a brand, if it has one within the scope. */
@@ -196,7 +201,7 @@ public class OrganisationDirectory {
     private Optional<Party> findParty(OrganisationId organisation, OrganisationId tenant) {
         Acting acting = new Acting(organisation, tenant);
         Optional<Party> found = Optional.ofNullable(knownParties.getIfPresent(acting))
-                .or(() -> databases.control(session -> partyOf(session, organisation, tenant)));
+                .or(() -> databases.inControlTransaction(() -> selectParty(organisation, tenant)));
         found.ifPresent(party -> knownParties.put(acting, party));
         return found;
     }
@@ -208,7 +213,7 @@ public class OrganisationDirectory {
                 .id();
     }
 
-    private static Optional<Party> partyOf(Session session, OrganisationId organisation, OrganisationId tenant) {
+    private Optional<Party> selectParty(OrganisationId organisation, OrganisationId tenant) {
         return session.createQuery(
                         "from Party p where p.organisationId = :organisation and p.tenantId = :tenant", Party.class)
                 .setParameter("organisation", organisation.value())
@@ -229,7 +234,7 @@ public class OrganisationDirectory {
     }
 
     private List<Party> parties(OrganisationId organisation) {
-        return databases.readControl(session -> session.createQuery(
+        return databases.readOnlyControl(() -> session.createQuery(
                         "from Party p where p.organisationId = :organisation order by p.id", Party.class)
                 .setParameter("organisation", organisation.value())
                 .list());
@@ -237,21 +242,21 @@ public class OrganisationDirectory {
 
     public Optional<Party> partyById(String id) {
         Optional<Party> found = Optional.ofNullable(partiesById.getIfPresent(id))
-                .or(() -> databases.readControl(session -> Optional.ofNullable(session.find(Party.class, id))));
+                .or(() -> databases.readOnlyControl(() -> Optional.ofNullable(session.find(Party.class, id))));
         found.ifPresent(party -> partiesById.put(id, party));
         return found;
     }
 
     public List<Organisation> all() {
-        return databases.control(
-                session -> session.createQuery("from Organisation o order by o.createdAt, o.id", Organisation.class)
+        return databases.inControlTransaction(
+                () -> session.createQuery("from Organisation o order by o.createdAt, o.id", Organisation.class)
                         .list());
     }
 
     /** The brands whose GS1 prefixes, separated by blanks, pass the test; the oldest first. */
     public List<Organisation> withPrefixes(Predicate<String> test) {
         return databases
-                .control(session -> Sql.of(
+                .inControlTransaction(() -> Sql.of(
                                 "SELECT id, prefixes FROM organisation WHERE prefixes <> '' ORDER BY created_at, id")
                         .list(session, row -> Map.entry(row.getString("id"), row.getString("prefixes"))))
                 .stream()
@@ -262,22 +267,23 @@ public class OrganisationDirectory {
 
     public Optional<Organisation> find(OrganisationId id) {
         Optional<Organisation> found = Optional.ofNullable(known.getIfPresent(id))
-                .or(() -> databases.control(
-                        session -> Optional.ofNullable(session.find(Organisation.class, id.value()))));
+                .or(() -> databases.inControlTransaction(
+                        () -> Optional.ofNullable(session.find(Organisation.class, id.value()))));
         found.ifPresent(organisation -> known.put(id, organisation));
         return found;
     }
 
     public Optional<Organisation> named(String name) {
-        return databases.control(session -> named(session, name));
+        return databases.inControlTransaction(() -> selectNamed(name));
     }
 
     /** Whether the organisation has left the platform: no one works for it any more. */
     public boolean hasEnded(OrganisationId id) {
-        return databases.control(session -> new OrganisationRepository(session).hasEnded(id));
+        return databases.inControlTransaction(() -> organisationRepository.hasEnded(id));
     }
 
     public long count() {
-        return databases.control(Sql.of("SELECT COUNT(*) FROM organisation")::number);
+        return databases.inControlTransaction(
+                () -> Sql.of("SELECT COUNT(*) FROM organisation").number(session));
     }
 }

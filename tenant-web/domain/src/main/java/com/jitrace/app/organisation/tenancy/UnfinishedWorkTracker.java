@@ -47,7 +47,7 @@ public class UnfinishedWorkTracker {
 
     void noteUse(OrganisationId organisation) {
         if (needsNote(organisation, clock.millis())) {
-            databases.bookkeepingWithSession(control -> {
+            databases.bookkeeping(() -> {
                 noteUse(Set.of(organisation));
                 return true;
             });
@@ -80,7 +80,7 @@ public class UnfinishedWorkTracker {
     /** Makes the organisations due that were in use when a node stopped. */
     public void resumeAfterStart() {
         long now = clock.millis();
-        databases.control(session -> {
+        databases.inControlTransaction(() -> {
             Sql.of("UPDATE organisation_activity SET due_at = LEAST(due_at, ?) WHERE used_until > ?", now, now)
                     .execute(session);
             return true;
@@ -89,7 +89,7 @@ public class UnfinishedWorkTracker {
 
     /** Those whose database may have changed within the last few minutes. */
     public List<OrganisationId> recentlyUsedBrands() {
-        return databases.readControl(session -> Sql.of(
+        return databases.readOnlyControl(() -> Sql.of(
                         "SELECT o.id FROM organisation_activity a JOIN organisation o ON o.id = a.organisation_id WHERE a.used_until > ? AND o.kind = ?",
                         clock.millis(),
                         Organisation.Kind.BRAND.name())
@@ -112,7 +112,7 @@ public class UnfinishedWorkTracker {
                         except.stream().map(OrganisationId::value).toList())
                 // after an upgrade all are due, and idle ones shall not fill the queue in front of those in use
                 .andIf(except.size() >= DUE_ROWS_MAX, "a.used_until > ?", clock.millis());
-        return databases.readControl(session -> Sql.of(
+        return databases.readOnlyControl(() -> Sql.of(
                         "SELECT a.organisation_id, a.used_until FROM organisation_activity a JOIN organisation o ON o.id = a.organisation_id WHERE ? ORDER BY a.used_until DESC LIMIT ?",
                         wanted,
                         DUE_ROWS_MAX)
@@ -136,7 +136,7 @@ public class UnfinishedWorkTracker {
         Sql change = next == Long.MAX_VALUE
                 ? Sql.of("DELETE FROM organisation_activity WHERE ?", unchanged)
                 : Sql.of("UPDATE organisation_activity SET due_at = ? WHERE ?", next, unchanged);
-        databases.control(session -> {
+        databases.inControlTransaction(() -> {
             change.execute(session);
             return true;
         });

@@ -9,7 +9,7 @@
  *       user, switches role and catalogue when a connection was last used for another database.
  *   <li>All database access goes through {@code Databases}. Each call names one database and runs one transaction of
  *       at most two minutes. Using a second database in it is refused, so read other databases first.
- *       {@code Databases.read} runs queries without a transaction.
+ *       {@code Databases.readOnly} runs queries without a transaction.
  *   <li>The shared <strong>control database</strong> holds accounts, organisations, party ids, the brand of each batch
  *       of codes, the organisations that each block concerns, and each organisation's database server. Each server has
  *       its own pool. A web node caches a database's location, and looks it up again if the tables are not there.

@@ -12,6 +12,7 @@ import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.app.organisation.upkeep.TestSweeps;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.testing.TestTroubles;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -71,7 +72,7 @@ class DecidedCaseTest {
     }
 
     private static void execute(Sql change) {
-        APPLICATION.the(Databases.class).of(WINE.brand().id(), session -> {
+        TestSessions.inTransaction(WINE.brand().id(), session -> {
             change.execute(session);
             return true;
         });

@@ -20,10 +20,10 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.notification.UserNotificationReader;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.testing.TestTroubles;
 import com.jitrace.app.text.ItemNumberRange;
 import java.nio.charset.StandardCharsets;
@@ -120,12 +120,9 @@ class CaseworkTest {
 
         PartnerCaseQuestion question = question("Only words");
         assertThat(question.goods()).isEqualTo(new PartnerCaseQuestion.AskedGoods("", "", 0, List.of()));
-        assertThat(APPLICATION
-                        .the(Databases.class)
-                        .of(
-                                WINE.shop().id(),
-                                Sql.of("SELECT (SELECT COUNT(*) FROM case_entry) + (SELECT COUNT(*) FROM alert)")
-                                        ::number))
+        assertThat(TestSessions.inTransaction(
+                        WINE.shop().id(),
+                        Sql.of("SELECT (SELECT COUNT(*) FROM case_entry) + (SELECT COUNT(*) FROM alert)")::number))
                 .isZero();
         assertThatThrownBy(() -> WINE.asShop(() -> caseViewService.find(id))).isInstanceOf(AccessDeniedException.class);
         assertThatThrownBy(() -> WINE.asBrand(() -> caseQuestionAnswerService.answer(question.id(), "In their name")))

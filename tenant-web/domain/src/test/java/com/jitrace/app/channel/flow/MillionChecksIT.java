@@ -16,6 +16,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.rules.Ratio;
 import com.jitrace.rules.ReferenceWork;
 import com.jitrace.rules.TestSize;
@@ -49,10 +50,9 @@ class MillionChecksIT {
     @BeforeAll
     static void fill() {
         long today = Duration.ofMillis(APPLICATION.clock().millis()).toDays();
-        Databases databases = APPLICATION.the(Databases.class);
-        new YearOfChecks(databases, BRAND.id(), CHECKS, today).fill();
+        new YearOfChecks(BRAND.id(), CHECKS, today).fill();
         // the server would update the statistics only some seconds after so many new rows
-        databases.of(
+        TestSessions.inTransaction(
                 BRAND.id(),
                 session -> Sql.of("ANALYZE TABLE item_check_day, check_day, item_sighting, alert")
                         .texts(session));

@@ -1,8 +1,8 @@
 package com.jitrace.app.channel.flow;
 
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.testing.TestSessions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param today days since 1970, UTC
  */
-record YearOfChecks(Databases databases, OrganisationId brand, int checks, long today) {
+record YearOfChecks(OrganisationId brand, int checks, long today) {
     static final int PARTNERS = 200;
     static final int ALERTS = 5_000;
     private static final int PRODUCTS = 50;
@@ -70,7 +70,7 @@ record YearOfChecks(Databases databases, OrganisationId brand, int checks, long 
 
     /** Each in a transaction of its own, because all together can take longer than one may. */
     private void run(Sql statement) {
-        databases.of(brand, statement::update);
+        TestSessions.inTransaction(brand, statement::update);
     }
 
     /** One row for each check. The items of a lot are checked within two months. */

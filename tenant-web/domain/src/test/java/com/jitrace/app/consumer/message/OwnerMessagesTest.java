@@ -24,6 +24,7 @@ import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.supply.recall.RecallService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.text.Language;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.IndexRanges;
@@ -362,11 +363,9 @@ class OwnerMessagesTest {
     }
 
     private long storedContacts() {
-        return APPLICATION
-                .the(Databases.class)
-                .read(
-                        channel.brand().id(),
-                        Sql.of("SELECT COUNT(*) FROM owner_contact WHERE ref = ?", channel.ref())::number);
+        return TestSessions.readOnly(
+                channel.brand().id(),
+                Sql.of("SELECT COUNT(*) FROM owner_contact WHERE ref = ?", channel.ref())::number);
     }
 
     private List<String> letters() throws MessagingException, IOException {

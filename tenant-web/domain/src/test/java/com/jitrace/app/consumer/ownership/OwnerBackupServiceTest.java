@@ -2,10 +2,10 @@ package com.jitrace.app.consumer.ownership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.TestSweeps;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +20,7 @@ class OwnerBackupServiceTest {
     void beyondTheQuotaAListStaysAndCannotGrow() {
         String name = "7a".repeat(32);
         assertThat(ownerBackupService.write(name, "AAAA")).isEqualTo(OwnerBackupService.Outcome.STORED);
-        application.the(Databases.class).control(session -> {
+        TestSessions.inControlTransaction(session -> {
             Sql.of(
                             "INSERT INTO owner_shelf (name_hash, content) VALUES (?, REPEAT('A', ?))",
                             OwnerBackupService.hash(name).substring(0, OwnerBackupService.SHARE_DIGITS),
@@ -39,7 +39,7 @@ class OwnerBackupServiceTest {
     void aListGoesWhenNobodyHasReadItForItsTerm() {
         List<String> names = List.of("7b".repeat(32), "7c".repeat(32));
         names.forEach(name -> ownerBackupService.write(name, "TERM"));
-        application.the(Databases.class).control(session -> {
+        TestSessions.inControlTransaction(session -> {
             Sql.of("UPDATE owner_shelf SET used_at = ? WHERE content = 'TERM'", TestSweeps.daysAgo(3651))
                     .execute(session);
             return true;

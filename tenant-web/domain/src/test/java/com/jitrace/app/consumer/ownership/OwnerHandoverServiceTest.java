@@ -14,6 +14,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.OutboxMessage;
 import com.jitrace.app.testing.TestChain;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.chain.entry.OwnerSignedStatement;
 import com.jitrace.chain.entry.OwnerTransferStatement;
 import com.jitrace.chain.signing.SecretKey;
@@ -50,9 +51,8 @@ class OwnerHandoverServiceTest {
     void theValidatorsRefuseWhatTheServerMakesAlone() {
         OrganisationId brand = BAGS.brand().id();
         String party = seller.item().brandParty();
-        SecretKey ofBrand = SecretKey.ofSeed(APPLICATION
-                .the(Databases.class)
-                .of(brand, session -> APPLICATION.the(Keyring.class).seed(brand, session.find(PartyKey.class, party))));
+        SecretKey ofBrand = SecretKey.ofSeed(TestSessions.inTransaction(
+                brand, session -> APPLICATION.the(Keyring.class).seed(brand, session.find(PartyKey.class, party))));
         OwnerTransferStatement replayed = seller.presentTo(buyer);
         buyer.presentTo(seller);
         OwnerTransferStatement sound = seller.deal(invite, buyer).transfer();

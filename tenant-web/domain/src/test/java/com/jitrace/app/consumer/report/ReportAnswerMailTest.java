@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.mail.MailWorker;
 import com.jitrace.app.organisation.mail.SmtpServer;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.text.Language;
 import jakarta.mail.MessagingException;
 import java.io.IOException;
@@ -61,9 +61,8 @@ class ReportAnswerMailTest {
                 .asString()
                 .contains("Thank you.");
         assertThat(mail.to("three@" + ref + ".example")).isEmpty();
-        assertThat(APPLICATION
-                        .the(Databases.class)
-                        .of(brand.id(), Sql.of("SELECT CONCAT(contact, answer_due_to) FROM problem_report")::texts))
+        assertThat(TestSessions.inTransaction(
+                        brand.id(), Sql.of("SELECT CONCAT(contact, answer_due_to) FROM problem_report")::texts))
                 .containsOnly("");
     }
 

@@ -11,6 +11,7 @@ import com.jitrace.app.organisation.upkeep.TestSweeps;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.text.Language;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
@@ -75,7 +76,7 @@ class ReportLimitsTest {
                     .isEqualTo(new ProblemReportDescription(ProblemReportKind.COPIED, "", "", "DE-HH", ""));
             assertThat(find(token).contact()).isEmpty();
         }
-        assertThat(databases.of(
+        assertThat(TestSessions.inTransaction(
                         brand.id(),
                         Sql.of("SELECT report_id FROM report_photo UNION SELECT report_id FROM report_answer")::texts))
                 .containsExactly(find(open).id());
@@ -130,7 +131,7 @@ class ReportLimitsTest {
     }
 
     private void change(String sql, Object... values) {
-        databases.of(brand.id(), session -> {
+        TestSessions.inTransaction(brand.id(), session -> {
             Sql.of(sql, values).execute(session);
             return true;
         });

@@ -14,6 +14,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -104,11 +105,11 @@ class ChannelSumsTest {
                 today() - CheckBulkWriteRepository.KEPT_DAYS - 1,
                 new CheckCountIncrement.Reader("IT-25"),
                 "IT-25")));
-        assertThat(DATABASES.read(brand.id(), old::number)).isPositive();
+        assertThat(TestSessions.readOnly(brand.id(), old::number)).isPositive();
 
         store(List.of(check(1, today(), new CheckCountIncrement.Reader("FR-GES"), "FR-GES")));
 
-        assertThat(DATABASES.read(brand.id(), old::number)).isZero();
+        assertThat(TestSessions.readOnly(brand.id(), old::number)).isZero();
         assertSumsAreRight();
     }
 
@@ -124,7 +125,7 @@ class ChannelSumsTest {
 
     /** Like the earlier release; more items than a portion has, between the two batches of {@link #check}. */
     private void storeWithoutSums() {
-        DATABASES.of(brand.id(), session -> {
+        TestSessions.inTransaction(brand.id(), session -> {
             Sql.of(
                             "INSERT INTO check_day (epoch_day, product_id, place, checks) VALUES (?, 'p', 'ES-MD', 12000)",
                             today())
@@ -231,7 +232,8 @@ class ChannelSumsTest {
     }
 
     private void setStage(ChannelMapTotalsRepository.Stage stage) {
-        DATABASES.of(brand.id(), Sql.of("UPDATE channel_sum_progress SET stage = ?", stage.name())::update);
+        TestSessions.inTransaction(
+                brand.id(), Sql.of("UPDATE channel_sum_progress SET stage = ?", stage.name())::update);
     }
 
     private boolean usesSums() {

@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -43,7 +44,8 @@ class CheckedItemCacheTest {
 
         assertThat(markOf("BBBBB", 0)).isEqualTo(CodeCopyMark.COPIED);
         assertThat(markOf("BBBBB", 1)).isEqualTo(CodeCopyMark.COPIED);
-        assertThat(databases.<Long>read(BRAND, Sql.of("SELECT COUNT(*) FROM first_check WHERE number > 0")::number))
+        assertThat(TestSessions.<Long>readOnly(
+                        BRAND, Sql.of("SELECT COUNT(*) FROM first_check WHERE number > 0")::number))
                 .isEqualTo(NewlyCheckedItemLogRepository.KEPT_ROWS);
     }
 

@@ -22,6 +22,7 @@ import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.rules.TestSeed;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -185,7 +186,7 @@ class SimulatedCityQuarterIT {
 
     /** Those that have become medium or strong since the last call, also if they are weak again. */
     private List<Alert> newPressingAlerts() {
-        return databases.of(
+        return TestSessions.inTransaction(
                 brand.id(),
                 session -> Sql.of(
                                 "SELECT SUBSTRING_INDEX(event_key, ' ', 1) FROM domain_event WHERE type = ? AND event_key NOT LIKE '% WEAK'",

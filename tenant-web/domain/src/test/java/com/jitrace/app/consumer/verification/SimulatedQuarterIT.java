@@ -31,6 +31,7 @@ import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.rules.TestSeed;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -245,7 +246,7 @@ class SimulatedQuarterIT {
 
     /** Also those that have ended since. */
     private List<Alert> everPressing() {
-        return databases.of(
+        return TestSessions.inTransaction(
                 brand.id(),
                 session ->
                         Sql.of("SELECT id FROM alert WHERE strength > 0").list(session, row -> row.getLong(1)).stream()

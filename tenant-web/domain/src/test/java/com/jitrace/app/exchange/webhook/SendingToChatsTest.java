@@ -18,6 +18,7 @@ import com.jitrace.app.supply.quality.FaultSeverity;
 import com.jitrace.app.supply.quality.QualityNoticeReceivedEvent;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.text.Language;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -271,9 +272,7 @@ class SendingToChatsTest {
     @Test
     void theDatabaseHoldsNeitherAddressNorSecretInClear() {
         add(ChatServiceKind.DINGTALK, Language.ENGLISH);
-        String stored = APPLICATION
-                .the(Databases.class)
-                .of(
+        String stored = TestSessions.inTransaction(
                         BRAND.id(),
                         Sql.of(
                                 "SELECT CONCAT_WS(' ', label, url, types, CONVERT(CONVERT(chat_wrapped_access USING latin1) USING utf8mb4) COLLATE utf8mb4_unicode_ci) FROM webhook WHERE id = ?",

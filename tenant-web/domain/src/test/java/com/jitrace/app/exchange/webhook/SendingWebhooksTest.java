@@ -22,6 +22,7 @@ import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestPeople;
 import com.jitrace.app.testing.TestReceiver;
 import com.jitrace.app.testing.TestReceiver.Call;
+import com.jitrace.app.testing.TestSessions;
 import com.standardwebhooks.exceptions.WebhookVerificationException;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -220,7 +221,7 @@ class SendingWebhooksTest {
                 () -> APPLICATION
                         .the(WebhookMessageQueue.class)
                         .add(hook.id(), new NewWebhookMessage("query.result", "2", "<b/>", Map.of())));
-        databases.of(
+        TestSessions.inTransaction(
                 BRAND.id(),
                 Sql.of(
                         "UPDATE webhook SET lease_holder = ?, lease_until = ? WHERE id = ?",
@@ -316,7 +317,7 @@ class SendingWebhooksTest {
     }
 
     private List<String> notices() {
-        return databases.of(
+        return TestSessions.inTransaction(
                 BRAND.id(), Sql.of("SELECT kind FROM notice WHERE link LIKE ?", Sql.containing(hook.id()))::texts);
     }
 

@@ -3,10 +3,10 @@ package com.jitrace.app.goods.media;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,7 +20,7 @@ class PictureServiceTest {
     @Test
     void aFullSpaceTakesOnlyThePicturesThatItHasAlready() throws IOException {
         PictureService.Taking first = take(40);
-        application.the(Databases.class).of(brand.id(), session -> {
+        TestSessions.inTransaction(brand.id(), session -> {
             long stored = Sql.of("SELECT LENGTH(content) FROM picture").number(session);
             Sql.of("UPDATE media_space SET picture_bytes = picture_bytes + ?", PictureService.SPACE_BYTES_MAX - stored)
                     .execute(session);

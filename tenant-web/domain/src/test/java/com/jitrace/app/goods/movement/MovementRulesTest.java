@@ -19,7 +19,6 @@ import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.importing.ImportResult;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.assembly.AssemblyService;
 import com.jitrace.app.supply.assembly.BillOfMaterialService;
@@ -35,6 +34,7 @@ import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestRule;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.testing.TestWorks;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -76,7 +76,7 @@ class MovementRulesTest {
     }
 
     private static List<String> outbox(TestOrganisation self) {
-        return APPLICATION.the(Databases.class).of(self.id(), Sql.of("SELECT id FROM outbox ORDER BY id")::texts);
+        return TestSessions.inTransaction(self.id(), Sql.of("SELECT id FROM outbox ORDER BY id")::texts);
     }
 
     @Test

@@ -31,6 +31,7 @@ import com.jitrace.app.testing.Crash;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestRule;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.testing.WaitingThreads;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.IndexRanges;
@@ -346,7 +347,7 @@ class SaleBatcherTest {
     /** The ids of the decisions that sell its item, or "". */
     private String decisions(Sale sale) {
         Sql query = Sql.of("SELECT id FROM outbox WHERE sold_ref = ? AND sold_first = ?", channel.ref(), sale.item());
-        List<String> ids = DATABASES.read(channel.shop().id(), query::texts);
+        List<String> ids = TestSessions.readOnly(channel.shop().id(), query::texts);
         return ids.isEmpty() ? "" : ids.toString();
     }
 
@@ -371,7 +372,7 @@ class SaleBatcherTest {
     private String author(RecordingResult recorded) {
         Sql query = Sql.of(
                 "SELECT created_by FROM outbox WHERE id IN (?)", ((RecordingResult.Waiting) recorded).outboxIds());
-        return DATABASES.read(channel.shop().id(), query::texts).getFirst();
+        return TestSessions.readOnly(channel.shop().id(), query::texts).getFirst();
     }
 
     private static String refusal(RecordingResult recorded) {

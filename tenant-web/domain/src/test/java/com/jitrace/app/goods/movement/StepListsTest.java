@@ -12,10 +12,10 @@ import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.unit.Sscc;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.rules.TestSeed;
 import com.jitrace.rules.TestSize;
 import java.util.ArrayList;
@@ -127,7 +127,7 @@ class StepListsTest {
     }
 
     private static List<String> read(TestChannel wine, Sql query) {
-        return APPLICATION.the(Databases.class).of(wine.brand().id(), query::texts);
+        return TestSessions.inTransaction(wine.brand().id(), query::texts);
     }
 
     @Test

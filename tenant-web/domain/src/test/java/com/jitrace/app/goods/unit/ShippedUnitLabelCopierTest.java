@@ -10,6 +10,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
+import com.jitrace.app.testing.TestSessions;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +30,7 @@ class ShippedUnitLabelCopierTest {
         wine.asBrand(() -> movementService.record(new ShipGoodsCommand(
                 new GoodsSelection.OfUnit(SSCC), wine.shop().party(wine.brand()), Optional.empty())));
         // what a crash right after the commit leaves
-        databases.of(wine.shop().id(), session -> {
+        TestSessions.inTransaction(wine.shop().id(), session -> {
             Sql.of("DELETE FROM unit_label WHERE sscc = ?", SSCC).execute(session);
             return true;
         });

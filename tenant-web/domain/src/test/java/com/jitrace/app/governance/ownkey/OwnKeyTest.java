@@ -9,13 +9,13 @@ import com.jitrace.app.governance.tier.PartnerAdmissionService;
 import com.jitrace.app.governance.tier.PartnerForm;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.OutboxMessage;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.chain.signing.SecretKey;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -76,7 +76,7 @@ class OwnKeyTest {
     }
 
     private static List<String> notifications() {
-        return APPLICATION.the(Databases.class).of(BRAND.id(), Sql.of("SELECT kind FROM notice ORDER BY id")::texts);
+        return TestSessions.inTransaction(BRAND.id(), Sql.of("SELECT kind FROM notice ORDER BY id")::texts);
     }
 
     @BeforeEach

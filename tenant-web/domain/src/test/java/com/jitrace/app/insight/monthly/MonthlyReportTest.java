@@ -45,6 +45,7 @@ import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestPeople;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import jakarta.mail.MessagingException;
@@ -205,14 +206,12 @@ class MonthlyReportTest {
                 .map(country ->
                         Sql.of("(?, 59, ?, 'released', ?, 0, 1, 0, 0)", CHANNEL.ref(), day.toEpochDay(), country))
                 .toList();
-        APPLICATION
-                .the(Databases.class)
-                .of(
-                        BRAND,
-                        Sql.of(
-                                "INSERT INTO item_check_day (ref, item_index, epoch_day, stage, place, guessed, checks,"
-                                        + " wrong_inner_codes, second_claims) VALUES ?",
-                                Sql.joined(", ", rows))::update);
+        TestSessions.inTransaction(
+                BRAND,
+                Sql.of(
+                        "INSERT INTO item_check_day (ref, item_index, epoch_day, stage, place, guessed, checks,"
+                                + " wrong_inner_codes, second_claims) VALUES ?",
+                        Sql.joined(", ", rows))::update);
     }
 
     @Test

@@ -11,11 +11,11 @@ import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
+import com.jitrace.app.testing.TestSessions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -117,7 +117,7 @@ class GoodsListQueriesTest {
     @Test
     void pagesInTheOrderOfNamesHaveEachRowOnceAlsoBeyondTheFirstHolders() {
         TestChannel own = TestChannel.unshared("Many holders");
-        APPLICATION.the(Databases.class).of(own.brand().id(), session -> {
+        TestSessions.inTransaction(own.brand().id(), session -> {
             for (int number = 10; number < 25; number++) {
                 Sql.of(
                                 "INSERT INTO partner (party_id, name, created_at) VALUES (?, ?, 0)",

@@ -14,6 +14,7 @@ import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
+import com.jitrace.app.testing.TestSessions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +51,7 @@ class PartlySoldCaseTest {
         Sql rows = Sql.of("SELECT COUNT(*) FROM rm_run WHERE ref = ? AND first_index < 12", WINE.ref());
 
         assertThat(List.of(WINE.shop(), WINE.brand()))
-                .extracting(whose -> APPLICATION.the(Databases.class).read(whose.id(), rows::number))
+                .extracting(whose -> TestSessions.readOnly(whose.id(), rows::number))
                 .containsOnly(1L);
     }
 

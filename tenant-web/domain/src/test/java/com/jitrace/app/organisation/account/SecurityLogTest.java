@@ -7,10 +7,10 @@ import static com.jitrace.app.testing.TestPeople.signInFrom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.session.RequestOrigin;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.upkeep.TestSweeps;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -59,11 +59,9 @@ class SecurityLogTest {
     }
 
     private SecurityLogService.Check after(SignedInUser who, String change) {
-        APPLICATION
-                .the(Databases.class)
-                .of(
-                        who.organisation(),
-                        session -> session.createNativeMutationQuery(change).executeUpdate());
+        TestSessions.inTransaction(
+                who.organisation(),
+                session -> session.createNativeMutationQuery(change).executeUpdate());
         return APPLICATION.as(who, securityLogService::check);
     }
 

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.limit.NoFreeSlotException;
 import com.jitrace.app.organisation.credential.PasswordHasher;
 import com.jitrace.app.organisation.credential.SecretTokens;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.FullSlots;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -86,11 +86,9 @@ class SigningInTogetherTest {
     }
 
     private long failedAttempts(String login) {
-        return application
-                .the(Databases.class)
-                .control(session -> Sql.of(
-                                "SELECT SUM(tries) FROM wrong_try WHERE name_hash = ?",
-                                SecretTokens.sha256(AccountService.triesName(login)))
-                        .number(session));
+        return TestSessions.inControlTransaction(session -> Sql.of(
+                        "SELECT SUM(tries) FROM wrong_try WHERE name_hash = ?",
+                        SecretTokens.sha256(AccountService.triesName(login)))
+                .number(session));
     }
 }

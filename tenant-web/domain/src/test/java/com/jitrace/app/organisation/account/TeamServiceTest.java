@@ -3,9 +3,9 @@ package com.jitrace.app.organisation.account;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -37,8 +37,7 @@ class TeamServiceTest {
     @Test
     void theMigrationEndsTheLeadThatTheFirstReleaseLeft() throws IOException {
         SignedInUser clerk = demoted("stored@team");
-        Databases databases = APPLICATION.the(Databases.class);
-        databases.control(
+        TestSessions.inControlTransaction(
                 session -> session.find(Account.class, clerk.accountId()).asAdministrator(true));
         assertThat(APPLICATION.as(clerk, teamService::mayLead)).isTrue();
         TestOrganisation operators = TestOrganisation.operator(APPLICATION);
@@ -47,7 +46,8 @@ class TeamServiceTest {
         try (InputStream file = Objects.requireNonNull(
                 TeamServiceTest.class.getResourceAsStream("/db/control/V6__demoted_administrators.sql"))) {
             String sql = new String(file.readAllBytes(), StandardCharsets.UTF_8).replaceAll("(?m)^--.*$|;", "");
-            databases.control(session -> session.createNativeMutationQuery(sql).executeUpdate());
+            TestSessions.inControlTransaction(
+                    session -> session.createNativeMutationQuery(sql).executeUpdate());
         }
         assertThat(APPLICATION.as(clerk, teamService::mayLead)).isFalse();
         assertThat(operators.as(Role.OPERATOR, teamService::mayLead)).isTrue();

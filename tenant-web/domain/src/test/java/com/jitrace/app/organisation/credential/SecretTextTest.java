@@ -3,9 +3,8 @@ package com.jitrace.app.organisation.credential;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import java.io.NotSerializableException;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
@@ -24,8 +23,7 @@ class SecretTextTest {
     void neitherASessionNorADatabaseTakesIt() {
         assertThatThrownBy(() -> new ObjectOutputStream(OutputStream.nullOutputStream()).writeObject(secret))
                 .isInstanceOf(NotSerializableException.class);
-        assertThatThrownBy(
-                        () -> TestApplication.running().the(Databases.class).control(Sql.of("SELECT ?", secret)::texts))
+        assertThatThrownBy(() -> TestSessions.inControlTransaction(Sql.of("SELECT ?", secret)::texts))
                 .hasStackTraceContaining("SecretText");
     }
 }

@@ -14,6 +14,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -203,7 +204,7 @@ public class EventDispatcherTest {
     void oldEventsAreForgotten() {
         publish("old", "young");
         eventLog.numberNewEvents(BRAND);
-        databases.of(BRAND, session -> {
+        TestSessions.inTransaction(BRAND, session -> {
             Sql.of(
                             "UPDATE domain_event SET happened_at = happened_at - ? WHERE type = ? AND event_key = 'old'",
                             EventLog.KEPT.toMillis() + 1,

@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -56,7 +57,7 @@ class IdempotencyKeyServiceTest {
     void workThatEndsWithoutAnAnswerLeavesNothingAndTheKeyIsFree() {
         AtomicInteger announced = new AtomicInteger();
         try (IdempotentAttempt attempt = begin(keys, request)) {
-            databases.of(BRAND, session -> {
+            TestSessions.inTransaction(BRAND, session -> {
                 databases.afterCommit(announced::incrementAndGet);
                 return insert(session);
             });
@@ -151,7 +152,7 @@ class IdempotencyKeyServiceTest {
     }
 
     private void work(OrganisationId organisation) {
-        databases.of(organisation, this::insert);
+        TestSessions.inTransaction(organisation, this::insert);
     }
 
     private boolean insert(Session session) {
@@ -160,7 +161,7 @@ class IdempotencyKeyServiceTest {
     }
 
     private long worked(OrganisationId organisation) {
-        return databases.of(
+        return TestSessions.inTransaction(
                 organisation, Sql.of("SELECT COUNT(*) FROM event_cursor WHERE subscriber = ?", key)::number);
     }
 

@@ -13,6 +13,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.testing.ManualClock;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -48,7 +49,7 @@ class JobsOfTwoNodesTest {
 
     @BeforeEach
     void nothingWaits() {
-        DATABASES.of(
+        TestSessions.inTransaction(
                 ORGANISATION,
                 session -> session.createMutationQuery("delete from Job j").executeUpdate());
     }
@@ -73,7 +74,7 @@ class JobsOfTwoNodesTest {
         assertThat(runs).hasSize(JOBS);
         assertThat(runs.values()).isNotEmpty().allMatch(count -> count.get() == 1);
         assertThat(byOne.get()).isBetween(1, JOBS - 1);
-        long doneOnce = DATABASES.of(
+        long doneOnce = TestSessions.inTransaction(
                 ORGANISATION,
                 session -> session.createQuery(
                                 "select count(j) from Job j where j.state = :done and j.starts = 1", Long.class)
@@ -147,7 +148,7 @@ class JobsOfTwoNodesTest {
     }
 
     private void order() {
-        DATABASES.of(ORGANISATION, session -> {
+        TestSessions.inTransaction(ORGANISATION, session -> {
             session.persist(new Job(
                     OrganisationId.random(new SecureRandom()).value(),
                     SOMEBODY,
@@ -158,6 +159,6 @@ class JobsOfTwoNodesTest {
     }
 
     private static Job stored(Job job) {
-        return DATABASES.of(ORGANISATION, session -> session.find(Job.class, job.id()));
+        return TestSessions.inTransaction(ORGANISATION, session -> session.find(Job.class, job.id()));
     }
 }

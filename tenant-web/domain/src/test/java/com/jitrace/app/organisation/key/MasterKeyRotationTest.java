@@ -21,6 +21,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.StartRefusedException;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.text.Language;
 import com.jitrace.launcher.home.SecretFiles;
 import java.io.IOException;
@@ -172,7 +173,7 @@ class MasterKeyRotationTest {
 
     private void change(String sql, TestOrganisation brand) {
         Sql change = Sql.of(sql, brand.person(Role.BRAND_ADMIN).accountId());
-        databases.control(session -> {
+        TestSessions.inControlTransaction(session -> {
             change.execute(session);
             return true;
         });

@@ -25,12 +25,12 @@ import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.notification.NewNotification;
 import com.jitrace.app.organisation.notification.NotificationCreator;
 import com.jitrace.app.organisation.notification.NotificationMailTask;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestPeople;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.text.Language;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
@@ -133,12 +133,10 @@ class MailIT {
         tell(eva, "part.drawn", "second");
         assertThat(inbox("eva@post.example")).hasSize(4);
         // as after a crash between the two databases
-        APPLICATION
-                .the(Databases.class)
-                .of(
-                        BRAND.id(),
-                        session -> session.createMutationQuery("update Notification set toMail = 1")
-                                .executeUpdate());
+        TestSessions.inTransaction(
+                BRAND.id(),
+                session -> session.createMutationQuery("update Notification set toMail = 1")
+                        .executeUpdate());
         APPLICATION.clock().move(Duration.ofDays(1));
         assertThat(inbox("eva@post.example")).hasSize(5);
         assertThat(last("eva@post.example").plain()).contains("first", "second").doesNotContain("unwanted");
@@ -212,12 +210,10 @@ class MailIT {
     void aLetterThatADeadNodeWasSendingGoesOutBeforeItsLeaseEnds() {
         WebNode dead = new WebNode("e".repeat(32));
         mailInvitation("orphan@post.example", Language.ENGLISH);
-        APPLICATION
-                .the(Databases.class)
-                .control(Sql.of(
-                        "UPDATE queued_mail SET lease_holder = ?, due_at = ? WHERE address = 'orphan@post.example'",
-                        dead.id(),
-                        WorkKind.MAIL.leaseEnd(APPLICATION.clock().millis()))::update);
+        TestSessions.inControlTransaction(Sql.of(
+                "UPDATE queued_mail SET lease_holder = ?, due_at = ? WHERE address = 'orphan@post.example'",
+                dead.id(),
+                WorkKind.MAIL.leaseEnd(APPLICATION.clock().millis()))::update);
         assertThat(inbox("orphan@post.example")).isEmpty();
 
         TestHeartbeats.watchDie(dead);

@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.text.Language;
 import java.net.URI;
 import java.util.Optional;
@@ -24,7 +25,7 @@ final class TestMail {
 
     /** Forgets what other tests have left, and what the rate has counted. */
     static void emptyTheQueue() {
-        APPLICATION.the(Databases.class).control(session -> {
+        TestSessions.inControlTransaction(session -> {
             Sql.of("DELETE FROM queued_mail").execute(session);
             return Sql.of("DELETE FROM mail_usage").update(session);
         });

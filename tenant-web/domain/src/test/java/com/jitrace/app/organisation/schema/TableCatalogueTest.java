@@ -2,11 +2,11 @@ package com.jitrace.app.organisation.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -17,23 +17,23 @@ class TableCatalogueTest {
             "SELECT table_name FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name NOT LIKE '%schema_history'");
 
     private final TableCatalogue catalogue = APPLICATION.the(TableCatalogue.class);
-    private final Databases databases = APPLICATION.the(Databases.class);
 
     @Test
     void theControlDatabaseHasTheDeclaredTables() {
         assertThat(catalogue.ofControlDatabase())
                 .extracting(DatabaseTable::name)
-                .containsExactlyInAnyOrderElementsOf(databases.control(OWN_TABLES::texts));
+                .containsExactlyInAnyOrderElementsOf(TestSessions.inControlTransaction(OWN_TABLES::texts));
     }
 
     @Test
     void anOrganisationHasTheDeclaredTablesAndCountsTheChangesOfTheVersionedOnes() {
         OrganisationId brand = TestOrganisation.brand(APPLICATION, "Declared").id();
-        List<String> counted = databases.of(brand, Sql.of("SELECT name FROM table_version WHERE name <> '*'")::texts);
+        List<String> counted =
+                TestSessions.inTransaction(brand, Sql.of("SELECT name FROM table_version WHERE name <> '*'")::texts);
 
         assertThat(catalogue.ofOrganisations())
                 .extracting(DatabaseTable::name)
-                .containsExactlyInAnyOrderElementsOf(databases.of(brand, OWN_TABLES::texts));
+                .containsExactlyInAnyOrderElementsOf(TestSessions.inTransaction(brand, OWN_TABLES::texts));
         assertThat(catalogue.ofOrganisations().stream().flatMap(table -> table.versionName().stream()))
                 .containsExactlyInAnyOrderElementsOf(counted);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import java.lang.reflect.Proxy;
 import java.net.SocketTimeoutException;
 import java.sql.Connection;
@@ -65,7 +66,7 @@ class DatabaseDeadlineTest {
     @Test
     void aTransactionStaysOne() {
         try (DatabaseDeadline deadline = LONG.forReading()) {
-            assertThat(application.the(Databases.class).<Long>control(Sql.of("SELECT @@autocommit")::number))
+            assertThat(TestSessions.<Long>inControlTransaction(Sql.of("SELECT @@autocommit")::number))
                     .isZero();
         }
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -19,7 +20,6 @@ import org.junit.jupiter.api.Test;
 @Tag("always")
 class DatabaseOpenerTest {
     private final TestApplication application = TestApplication.running();
-    private final Databases databases = application.the(Databases.class);
     private final DatabaseAdminLogin login =
             application.the(DatabaseServers.class).login(DatabaseServers.FIRST);
     private final DatabaseProvisioner databaseProvisioner = application.the(DatabaseProvisioner.class);
@@ -54,7 +54,7 @@ class DatabaseOpenerTest {
             statement.execute("DROP TABLE " + String.join(", ", tables));
         }
 
-        assertThat(databases.<Long>of(older, Sql.of("SELECT COUNT(*) FROM rm_cursor")::number))
+        assertThat(TestSessions.<Long>inTransaction(older, Sql.of("SELECT COUNT(*) FROM rm_cursor")::number))
                 .isEqualTo(1);
     }
 
@@ -62,7 +62,7 @@ class DatabaseOpenerTest {
     void aMissingDatabaseIsNotReplacedByAnEmptyOne() {
         OrganisationId missing = OrganisationId.random(new SecureRandom());
 
-        assertThatThrownBy(() -> databases.of(missing, Sql.of("SELECT 1")::number))
+        assertThatThrownBy(() -> TestSessions.inTransaction(missing, Sql.of("SELECT 1")::number))
                 .hasMessageContaining("cannot be opened");
         assertThatThrownBy(() -> connect(missing)).isInstanceOf(SQLException.class);
     }

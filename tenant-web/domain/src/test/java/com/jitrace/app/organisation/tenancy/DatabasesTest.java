@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BrokenBarrierException;
@@ -30,7 +31,7 @@ class DatabasesTest {
 
     @Test
     void insideATransactionNoOtherOrganisationCanBeOpenedAndWhatWasWrittenIsTakenBack() {
-        assertThatThrownBy(() -> databases.of(ONE, session -> {
+        assertThatThrownBy(() -> TestSessions.inTransaction(ONE, session -> {
                     write(session, 7);
                     return databases.inTransaction(OTHER, () -> happened.add("reached"));
                 }))
@@ -55,15 +56,15 @@ class DatabasesTest {
 
     @Test
     void afterATransactionTheNextMayBeAnotherOrganisations() {
-        databases.of(ONE, session -> write(session, 1));
-        databases.of(OTHER, session -> write(session, 2));
+        TestSessions.inTransaction(ONE, session -> write(session, 1));
+        TestSessions.inTransaction(OTHER, session -> write(session, 2));
         assertThat(read(ONE)).isEqualTo(1);
         assertThat(read(OTHER)).isEqualTo(2);
     }
 
     @Test
     void theWallKeepsAQueryForAnotherOrganisationOutside() {
-        assertThatThrownBy(() -> databases.of(
+        assertThatThrownBy(() -> TestSessions.inTransaction(
                         ONE,
                         session -> session.createNativeQuery(
                                         "SELECT lease_until FROM " + OTHER.databaseName() + ".outbox_lease", Long.class)
@@ -73,7 +74,7 @@ class DatabasesTest {
 
     @Test
     void whatWaitsForTheCommitIsDoneAfterItAndNeverAfterARollback() {
-        databases.of(ONE, session -> {
+        TestSessions.inTransaction(ONE, session -> {
             databases.afterCommit(() -> happened.add("committed " + read(ONE)));
             return write(session, 3);
         });
@@ -91,7 +92,7 @@ class DatabasesTest {
     @Test
     void aTransactionThatWasUndoneBecauseOfADeadlockIsRepeatedAndItsActionsHappenOnce() throws Exception {
         for (int row : List.of(1, 2)) {
-            databases.of(
+            TestSessions.inTransaction(
                     ONE,
                     session -> session.createNativeMutationQuery(
                                     "INSERT IGNORE INTO opening (commitment, salt, content, created_at)"
@@ -105,7 +106,7 @@ class DatabasesTest {
         try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
             List<Future<Boolean>> both = new ArrayList<>();
             for (int first : List.of(1, 2)) {
-                both.add(threads.submit(() -> databases.of(ONE, session -> {
+                both.add(threads.submit(() -> TestSessions.inTransaction(ONE, session -> {
                     databases.afterCommit(actions::incrementAndGet);
                     count(session, first);
                     if (runs.incrementAndGet() <= 2) {
@@ -127,13 +128,13 @@ class DatabasesTest {
     /** MariaDB 11.8 refuses to lock a row that changed after the transaction's first look; other servers give its newest version. */
     @Test
     void whoLocksARowThatChangedSinceItsFirstLookReadsTheNewestVersion() {
-        databases.of(ONE, session -> write(session, 10));
+        TestSessions.inTransaction(ONE, session -> write(session, 10));
         AtomicInteger runs = new AtomicInteger();
-        databases.of(ONE, session -> {
+        TestSessions.inTransaction(ONE, session -> {
             session.createNativeQuery("SELECT lease_until FROM outbox_lease", Long.class)
                     .getSingleResult();
             if (runs.incrementAndGet() == 1) {
-                CompletableFuture.supplyAsync(() -> databases.of(ONE, other -> write(other, 20)))
+                CompletableFuture.supplyAsync(() -> TestSessions.inTransaction(ONE, other -> write(other, 20)))
                         .join();
             }
             long newest = session.createNativeQuery("SELECT lease_until FROM outbox_lease FOR UPDATE", Long.class)
@@ -146,7 +147,7 @@ class DatabasesTest {
     @Test
     void anErrorThatIsNoLostRaceIsNotRepeated() {
         AtomicInteger runs = new AtomicInteger();
-        assertThatThrownBy(() -> databases.of(ONE, session -> {
+        assertThatThrownBy(() -> TestSessions.inTransaction(ONE, session -> {
                     runs.incrementAndGet();
                     return session.createNativeMutationQuery("INSERT INTO outbox_lease (id) VALUES (1)")
                             .executeUpdate();
@@ -168,7 +169,7 @@ class DatabasesTest {
     }
 
     private long counted(int row) {
-        return databases.of(
+        return TestSessions.inTransaction(
                 ONE,
                 session -> session.createNativeQuery(
                                 "SELECT created_at FROM opening WHERE commitment = :name", Long.class)
@@ -192,7 +193,7 @@ class DatabasesTest {
     }
 
     private long read(OrganisationId organisation) {
-        return databases.of(
+        return TestSessions.inTransaction(
                 organisation,
                 session -> session.createNativeQuery("SELECT lease_until FROM outbox_lease", Long.class)
                         .getSingleResult());

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
+import com.jitrace.app.testing.TestSessions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +56,7 @@ class NewerTablesTest {
     }
 
     private void change(String sql) {
-        databases.control(session -> session.createNativeMutationQuery(sql).executeUpdate());
+        TestSessions.inControlTransaction(
+                session -> session.createNativeMutationQuery(sql).executeUpdate());
     }
 }

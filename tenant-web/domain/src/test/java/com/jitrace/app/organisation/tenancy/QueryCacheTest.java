@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import java.sql.PreparedStatement;
 import java.util.List;
 import java.util.Set;
@@ -101,12 +102,12 @@ class QueryCacheTest {
     @Test
     void aTransactionAlwaysReads() {
         changeAsAnotherNode();
-        assertThat(databases.<List<String>>of(ONE, this::colours)).containsExactly("#333333");
+        assertThat(TestSessions.<List<String>>inTransaction(ONE, this::colours)).containsExactly("#333333");
     }
 
     @Test
     void whatIsReadDuringACommitIsNotUsedAfterIt() {
-        databases.read(ONE, session -> {
+        TestSessions.readOnly(ONE, session -> {
             cache.committing(session, Set.of("brand_colour"), () -> {
                 colours(session);
                 changeAsAnotherNode();
@@ -120,11 +121,11 @@ class QueryCacheTest {
     void oneOrganisationIsToldNothingOfAnother() {
         OrganisationId other = TestOrganisation.brand(APPLICATION, "Not cached").id();
         read();
-        assertThat(databases.<List<String>>read(other, this::colours)).isEmpty();
+        assertThat(TestSessions.<List<String>>readOnly(other, this::colours)).isEmpty();
     }
 
     private List<String> read() {
-        return databases.read(ONE, this::colours);
+        return TestSessions.readOnly(ONE, this::colours);
     }
 
     private List<String> colours(Session session) {
@@ -132,7 +133,7 @@ class QueryCacheTest {
     }
 
     private void commit(String change) {
-        databases.of(ONE, session -> {
+        TestSessions.inTransaction(ONE, session -> {
             Sql.of(change).execute(session);
             return true;
         });
@@ -144,7 +145,7 @@ class QueryCacheTest {
     }
 
     private void pastThisNode(String sql) {
-        databases.of(
+        TestSessions.inTransaction(
                 ONE,
                 session -> session.doReturningWork(connection -> {
                     try (PreparedStatement change = connection.prepareStatement(sql)) {

@@ -10,6 +10,7 @@ import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.testing.SecondServer;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.launcher.database.AdditionalDatabaseServer;
 import com.jitrace.launcher.database.JdbcStatements;
 import com.jitrace.launcher.placement.CrossServerDatabaseSnapshot;
@@ -66,11 +67,9 @@ class SeveralServersIT {
     static void stop() throws IOException {
         try (SecondServer leaving = second) {
             Sql away = Sql.of("SELECT organisation_id FROM placement WHERE server = 2");
-            for (String id : APPLICATION.the(Databases.class).control(away::texts)) {
+            for (String id : TestSessions.inControlTransaction(away::texts)) {
                 DatabasePlacementCommands.move(leaving.settings(), List.of(id, "1"), line -> {});
-                APPLICATION
-                        .the(Databases.class)
-                        .read(new OrganisationId(id), Sql.of("SELECT height FROM rm_cursor")::number);
+                TestSessions.readOnly(new OrganisationId(id), Sql.of("SELECT height FROM rm_cursor")::number);
             }
         }
     }
@@ -110,7 +109,7 @@ class SeveralServersIT {
         long before = count(brand.id());
         int source = server();
         int target = otherServer();
-        CompletableFuture<Void> moved = databases.of(brand.id(), session -> {
+        CompletableFuture<Void> moved = TestSessions.inTransaction(brand.id(), session -> {
             increment(session);
             CompletableFuture<Void> moving = CompletableFuture.runAsync(() -> move(target));
             String renaming =
@@ -137,7 +136,8 @@ class SeveralServersIT {
         assertThat(APPLICATION.the(Projector.class).rebuild(brand.id())).isEqualTo(followed);
         assertThat(APPLICATION.the(DatabasePlacements.class).read(newcomer).server())
                 .isEqualTo(2);
-        assertThatThrownBy(() -> databases.of(newcomer, Sql.of("SELECT name FROM " + database() + ".product")::texts))
+        assertThatThrownBy(() -> TestSessions.inTransaction(
+                        newcomer, Sql.of("SELECT name FROM " + database() + ".product")::texts))
                 .hasMessageContaining("denied");
         assertThat(APPLICATION.count(() -> count(brand.id())).statements())
                 .as("statements on the first server")
@@ -350,7 +350,7 @@ class SeveralServersIT {
     }
 
     private void write(OrganisationId organisation) {
-        databases.of(organisation, SeveralServersIT::increment);
+        TestSessions.inTransaction(organisation, SeveralServersIT::increment);
     }
 
     private static boolean increment(Session session) {
@@ -359,7 +359,7 @@ class SeveralServersIT {
     }
 
     private long count(OrganisationId organisation) {
-        return databases.of(organisation, Sql.of("SELECT bytes FROM media_space")::number);
+        return TestSessions.inTransaction(organisation, Sql.of("SELECT bytes FROM media_space")::number);
     }
 
     private static String database() {

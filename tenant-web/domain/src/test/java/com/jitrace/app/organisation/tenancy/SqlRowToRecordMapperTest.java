@@ -3,7 +3,7 @@ package com.jitrace.app.organisation.tenancy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -45,6 +45,6 @@ class SqlRowToRecordMapperTest {
     }
 
     private static <R extends Record> List<R> read(Sql query, Class<R> type) {
-        return TestApplication.running().the(Databases.class).readControl(session -> query.list(session, type));
+        return TestSessions.readOnlyControl(session -> query.list(session, type));
     }
 }

@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.job.JobEndedEvent;
 import com.jitrace.app.supply.quality.QualityNoticeSentEvent;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -50,7 +51,7 @@ class UpgradeToEventLogTest {
         TestReadModels.empty(organisation);
 
         Databases databases = APPLICATION.the(Databases.class);
-        assertThat(databases.of(organisation, Sql.of("SELECT idem_key FROM idempotency")::texts))
+        assertThat(TestSessions.inTransaction(organisation, Sql.of("SELECT idem_key FROM idempotency")::texts))
                 .containsExactly("answered");
         databases.inTransaction(organisation, () -> {
             APPLICATION

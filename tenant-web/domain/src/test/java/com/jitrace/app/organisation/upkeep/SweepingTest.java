@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -104,7 +105,7 @@ class SweepingTest {
                 .value();
         List<List<Object>> secrets =
                 List.of(List.of(account, 1, "old", daysAgo(366)), List.of(account, 1, "young", daysAgo(364)));
-        databases.control(session -> {
+        TestSessions.inControlTransaction(session -> {
             for (List<Object> secret : secrets) {
                 Sql.of("INSERT INTO api_key (label, account_id, created_at, hash, expires_at) VALUES ('', ?)", secret)
                         .execute(session);
@@ -144,7 +145,7 @@ class SweepingTest {
     }
 
     private List<String> inControl(String query, String account) {
-        return databases.control(Sql.of(query, account)::texts);
+        return TestSessions.inControlTransaction(Sql.of(query, account)::texts);
     }
 
     private long daysAgo(int days) {
@@ -157,11 +158,11 @@ class SweepingTest {
     }
 
     private List<String> texts(String query) {
-        return databases.of(organisation, Sql.of(query)::texts);
+        return TestSessions.inTransaction(organisation, Sql.of(query)::texts);
     }
 
     private void insert(String into, List<? extends List<?>> rows) {
-        databases.of(organisation, session -> {
+        TestSessions.inTransaction(organisation, session -> {
             Sql.insert(session, "INSERT INTO " + into, rows, "");
             return true;
         });

@@ -10,6 +10,7 @@ import com.jitrace.app.organisation.tenancy.UnfinishedWorkTracker;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ class UpkeepTest {
         lookedAtAfter(Duration.ofMinutes(10));
         assertThat(lookedAtAfter(Duration.ofMinutes(10))).doesNotContain(brand.id());
 
-        databases.of(brand.id(), Sql.of("SELECT 1")::number);
+        TestSessions.inTransaction(brand.id(), Sql.of("SELECT 1")::number);
         assertThat(lookedAtAfter(UnfinishedWorkTracker.LOOK_EACH)).contains(brand.id());
     }
 

@@ -11,6 +11,7 @@ import com.jitrace.app.supply.assembly.PublicPartView.Condition;
 import com.jitrace.app.supply.assembly.PublicPartView.Maker;
 import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import java.util.List;
 import java.util.Locale;
 import org.hibernate.Session;
@@ -209,7 +210,7 @@ class PublicPartQueriesTest {
 
     /** The flag that the page reads before it queries the parts. */
     private static boolean asks() {
-        return DATABASES.of(
+        return TestSessions.inTransaction(
                 BRAND, session -> (Boolean)
                         session.createNativeQuery("SELECT shows_parts FROM product WHERE id = :id", Boolean.class)
                                 .setParameter("id", GEARBOX)
@@ -217,7 +218,7 @@ class PublicPartQueriesTest {
     }
 
     private static void write(String sql) {
-        DATABASES.of(BRAND, session -> run(session, sql));
+        TestSessions.inTransaction(BRAND, session -> run(session, sql));
     }
 
     private static boolean run(Session session, String sql) {

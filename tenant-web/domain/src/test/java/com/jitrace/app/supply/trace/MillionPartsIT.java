@@ -11,6 +11,7 @@ import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.rules.ReferenceWork;
 import com.jitrace.rules.TestSize;
 import java.sql.PreparedStatement;
@@ -62,9 +63,9 @@ class MillionPartsIT {
                 references,
                 APPLICATION.the(MaterialUnitRepository.class),
                 APPLICATION.the(PartQueries.class));
-        DATABASES.of(MAKER, session -> fill(session));
+        TestSessions.inTransaction(MAKER, session -> fill(session));
         // updates the table statistics, which the server would do only some seconds after so many new rows
-        DATABASES.of(MAKER, session -> {
+        TestSessions.inTransaction(MAKER, session -> {
             session.doWork(connection -> {
                 try (Statement statement = connection.createStatement()) {
                     statement.execute("ANALYZE TABLE rm_part, rm_run");
@@ -73,7 +74,7 @@ class MillionPartsIT {
             return true;
         });
         // Hibernate's first query loads its parser, which a server has done at its start
-        long relations = DATABASES.of(
+        long relations = TestSessions.inTransaction(
                 MAKER,
                 session -> session.createQuery("select count(*) from InstalledPartRange", Long.class)
                         .getSingleResult());

@@ -3,10 +3,10 @@ package com.jitrace.app.sync.chainstatus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.StartRefusedException;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +20,7 @@ class ChainRulesVersionTest {
     void aSettingOrALoneNodeRaisesTheRulesAndNothingLowersThem() {
         TestApplication application = TestApplication.running();
         ChainRulesService rules = application.the(ChainRulesService.class);
-        application.the(Databases.class).control(Sql.of("UPDATE first_rules SET version = 1")::update);
+        TestSessions.inControlTransaction(Sql.of("UPDATE first_rules SET version = 1")::update);
         ChainRulesVersion third = new ChainRulesVersion(3);
 
         assertThat(rules.atStart(Optional.empty(), false)).isEqualTo(ChainRulesVersion.FIRST);

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.notification.Notification;
 import com.jitrace.app.organisation.notification.UserNotificationReader;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.testing.ValidatorView;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -29,7 +29,7 @@ class ValidatorAlertWorkerTest {
     @BeforeEach
     void allSign() {
         operators.person(Role.OPERATOR);
-        APPLICATION.the(Databases.class).control(Sql.of("DELETE FROM validator_alert")::update);
+        TestSessions.inControlTransaction(Sql.of("DELETE FROM validator_alert")::update);
         look(ValidatorView.missing(now()));
         news();
     }

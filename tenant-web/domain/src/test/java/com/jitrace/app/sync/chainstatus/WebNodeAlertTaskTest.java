@@ -12,6 +12,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import java.time.Duration;
@@ -34,7 +35,7 @@ class WebNodeAlertTaskTest {
     @BeforeEach
     void allRun() {
         operators.person(Role.OPERATOR);
-        APPLICATION.the(Databases.class).control(Sql.of("DELETE FROM web_node_alert")::update);
+        TestSessions.inControlTransaction(Sql.of("DELETE FROM web_node_alert")::update);
         run(4, first, second, third);
     }
 

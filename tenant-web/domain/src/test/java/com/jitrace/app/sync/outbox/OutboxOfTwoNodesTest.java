@@ -11,6 +11,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.testing.ManualClock;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.chain.entry.RevokeAuthorisationStatement;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ class OutboxOfTwoNodesTest {
 
     @BeforeEach
     void nobodysTurn() {
-        DATABASES.of(
+        TestSessions.inTransaction(
                 ORGANISATION,
                 session -> session.createMutationQuery(
                                 "update OutboxLease l set l.lease.holder = null, l.lease.until = 0")
@@ -165,7 +166,7 @@ class OutboxOfTwoNodesTest {
     }
 
     private static long unsent() {
-        return DATABASES.of(
+        return TestSessions.inTransaction(
                 ORGANISATION,
                 session -> session.createQuery(
                                 "select count(r) from OutboxMessage r where r.state = :waiting", Long.class)

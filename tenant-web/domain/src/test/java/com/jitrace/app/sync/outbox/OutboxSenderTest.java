@@ -12,6 +12,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.chain.gateway.BatchSubmissionResult;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.signing.SignedBatch;
@@ -157,7 +158,7 @@ class OutboxSenderTest {
         CompletableFuture<Boolean> roundOver = new CompletableFuture<>();
         roundWith(batch -> {
             Thread.ofPlatform()
-                    .start(() -> databases.of(brand.id(), session -> {
+                    .start(() -> TestSessions.inTransaction(brand.id(), session -> {
                         application
                                 .the(OutboxRepository.class)
                                 .madeFinal(
@@ -201,7 +202,7 @@ class OutboxSenderTest {
     }
 
     private void changeNewest(String assignment) {
-        databases.of(
+        TestSessions.inTransaction(
                 brand.id(),
                 session -> Sql.of(
                                 "UPDATE outbox SET " + assignment + " WHERE id = ?",
@@ -210,7 +211,7 @@ class OutboxSenderTest {
     }
 
     private OutboxMessage.State state() {
-        return databases.of(brand.id(), OutboxSenderTest::newest).state();
+        return TestSessions.inTransaction(brand.id(), OutboxSenderTest::newest).state();
     }
 
     private static OutboxMessage newest(Session session) {

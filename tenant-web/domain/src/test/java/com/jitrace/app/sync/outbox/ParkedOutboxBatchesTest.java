@@ -18,6 +18,7 @@ import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.app.testing.DatabaseOutage;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.IndexRanges;
@@ -80,8 +81,8 @@ class ParkedOutboxBatchesTest {
     void aBatchDependsOnThoseAboutItsGoodsAndOnThoseThatCreateWhatItNames() {
         TestChannel.certified(wine.asBrand(() -> movementService.record(
                 new PackGoodsCommand(wine.items(0, 5), Optional.empty(), Optional.empty(), Optional.empty()))));
-        String unit = databases
-                .read(wine.brand().id(), Sql.of("SELECT MAX(unit) FROM rm_run WHERE ref = ?", wine.ref())::texts)
+        String unit = TestSessions.readOnly(
+                        wine.brand().id(), Sql.of("SELECT MAX(unit) FROM rm_run WHERE ref = ?", wine.ref())::texts)
                 .getFirst();
         StatementSubjects shipment =
                 footprint(new ShipStatement(EventGoods.unit(unit), ID, Optional.empty(), NO_DETAILS));

@@ -11,6 +11,7 @@ import com.jitrace.app.sync.outbox.OutboxSender;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.chain.gateway.ChainGateway;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +60,7 @@ class BrokenDatabaseTest {
     }
 
     private void change(OrganisationId organisation, String sql) {
-        assertThat(databases.<Integer>of(
+        assertThat(TestSessions.<Integer>inTransaction(
                         organisation,
                         session -> session.createNativeMutationQuery(sql).executeUpdate()))
                 .isEqualTo(1);

@@ -3,9 +3,9 @@ package com.jitrace.app.sync.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.StartRefusedException;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.chain.gateway.ChainGateway;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,16 +18,14 @@ class ChainIdentityGuardTest {
     private long height;
 
     private void cursor(String change) {
-        application
-                .the(Databases.class)
-                .control(session -> session.createNativeMutationQuery("update projection_cursor set " + change)
+        TestSessions.inControlTransaction(
+                session -> session.createNativeMutationQuery("update projection_cursor set " + change)
                         .executeUpdate());
     }
 
     private String known() {
-        return application
-                .the(Databases.class)
-                .control(session -> session.find(ControlProjectionCursor.class, ControlProjectionCursor.ONLY)
+        return TestSessions.inControlTransaction(
+                session -> session.find(ControlProjectionCursor.class, ControlProjectionCursor.ONLY)
                         .chainId()
                         .orElse(""));
     }

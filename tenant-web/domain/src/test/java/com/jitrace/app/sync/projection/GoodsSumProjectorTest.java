@@ -10,6 +10,7 @@ import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,8 +39,7 @@ class GoodsSumProjectorTest {
     }
 
     private static long lateFromDay() {
-        return APPLICATION.the(Databases.class).of(ORGANISATION, Sql.of("SELECT MAX(due) FROM rm_holding")::number)
-                / DAY_MILLIS;
+        return TestSessions.inTransaction(ORGANISATION, Sql.of("SELECT MAX(due) FROM rm_holding")::number) / DAY_MILLIS;
     }
 
     @Test

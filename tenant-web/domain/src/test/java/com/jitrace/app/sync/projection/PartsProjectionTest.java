@@ -14,6 +14,7 @@ import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UncodedPartStock;
 import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.chain.entry.AssembleStatement;
 import com.jitrace.chain.entry.AssemblyStatement;
 import com.jitrace.chain.entry.BatchItems;
@@ -237,7 +238,7 @@ class PartsProjectionTest {
     }
 
     private void project(ChainVisibility slice) {
-        chain.forEach(block -> DATABASES.of(ORGANISATION, session -> {
+        chain.forEach(block -> TestSessions.inTransaction(ORGANISATION, session -> {
             APPLICATION
                     .the(BlockProjector.Factory.class)
                     .create(model, slice, BlockEntrySlice.whole(block), new SaleTimes(Map.of()))

@@ -14,6 +14,7 @@ import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.ChainEntryReference;
 import com.jitrace.chain.entry.CorrectStatement;
@@ -142,7 +143,7 @@ class ProjectionTest {
         block(BRAND, new ShipStatement(items(0, 1), SHOP, EventDetails.none()));
         project(OF_THE_BRAND);
 
-        assertThat(DATABASES.of(
+        assertThat(TestSessions.inTransaction(
                         ORGANISATION,
                         Sql.of("SELECT place, SUM(items) FROM rm_flow WHERE target = 'sold' GROUP BY place")::sums))
                 .isEqualTo(Map.of("FR-ARA", 5L));

@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
+import com.jitrace.app.testing.TestSessions;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -24,7 +25,7 @@ class ReadModelRebuildTaskTest {
     @Test
     void duringARequestedRebuildNoQueryMeetsAHalfBuiltModel() {
         String digest = databases.inTransaction(brand, application.the(ProjectionRepository.class)::digest);
-        databases.of(brand, session -> {
+        TestSessions.inTransaction(brand, session -> {
             Sql.of("DELETE FROM rm_lot").execute(session);
             Sql.of("INSERT INTO read_model_rebuild VALUES (99)").execute(session);
             return true;
@@ -46,6 +47,6 @@ class ReadModelRebuildTaskTest {
     }
 
     private long rowsOf(String table) {
-        return databases.read(brand, Sql.of("SELECT COUNT(*) FROM " + table)::number);
+        return TestSessions.readOnly(brand, Sql.of("SELECT COUNT(*) FROM " + table)::number);
     }
 }

@@ -2,12 +2,12 @@ package com.jitrace.app.sync.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -31,9 +31,8 @@ final class SumsOfRuns {
                 Objects.requireNonNull(SumsOfRuns.class.getResourceAsStream("/db/readmodel/V4__sums_of_goods.sql"))) {
             migration = new String(file.readAllBytes(), StandardCharsets.UTF_8).replaceAll("--.*", "");
         }
-        Databases databases = TestApplication.running().the(Databases.class);
-        List<String> kept = databases.of(organisation, Sql.of(SUMS)::texts);
-        List<String> made = databases.of(organisation, session -> {
+        List<String> kept = TestSessions.inTransaction(organisation, Sql.of(SUMS)::texts);
+        List<String> made = TestSessions.inTransaction(organisation, session -> {
             giveEachRunARow(session);
             Arrays.stream(migration.strip().split(";"))
                     .filter(step -> !step.contains("rm_sale"))

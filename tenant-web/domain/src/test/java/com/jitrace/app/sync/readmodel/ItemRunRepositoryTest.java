@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.TestReadModels;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.rules.TestSeed;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -189,7 +190,7 @@ class ItemRunRepositoryTest {
     }
 
     private static long rowCount() {
-        return APPLICATION.the(Databases.class).of(ORGANISATION, Sql.of("SELECT COUNT(*) FROM rm_run")::number);
+        return TestSessions.inTransaction(ORGANISATION, Sql.of("SELECT COUNT(*) FROM rm_run")::number);
     }
 
     private static <T> T read(Supplier<T> work) {

@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.rules.TestSeed;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -62,7 +63,7 @@ class RunQueriesTest {
     }
 
     private void buildIn(ItemStateRun parts) {
-        application.the(Databases.class).of(brand.id(), session -> {
+        TestSessions.inTransaction(brand.id(), session -> {
             Sql.of(
                             "INSERT INTO rm_part (leaf_index, part_ref, part_first, part_last, parent_ref, parent_index, in_leaf)"
                                     + " VALUES (1, ?, ?, ?, '8F3KQ', 0, 1)",

@@ -18,9 +18,9 @@ import com.jitrace.app.exchange.epcis.format.EpcisEventHash;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.OutboxSender;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -81,7 +81,7 @@ class EpcisCaptureIT {
     }
 
     private static void setStoredByDealer(long characters) {
-        APPLICATION.the(Databases.class).control(session -> {
+        TestSessions.inControlTransaction(session -> {
             Sql.of(
                             "UPDATE epcis_storage SET stored_characters = ? WHERE organisation_id = ? AND stored_characters > 0",
                             characters,

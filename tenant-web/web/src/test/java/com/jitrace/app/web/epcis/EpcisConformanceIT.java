@@ -1,6 +1,5 @@
 package com.jitrace.app.web.epcis;
 
-import static com.jitrace.app.web.epcis.TestEpcis.APPLICATION;
 import static com.jitrace.app.web.epcis.TestEpcis.at;
 import static com.jitrace.app.web.epcis.TestEpcis.eventsOf;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.exchange.epcis.format.EpcisDocument;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.json.JsonFactory;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.Reply;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.rules.OutsideData;
@@ -84,7 +83,7 @@ class EpcisConformanceIT {
                 unequal.add(file.getFileName() + ": " + e.getMessage());
             }
             // the examples use the same ids for different events
-            APPLICATION.the(Databases.class).of(brand.organisation.id(), session -> {
+            TestSessions.inTransaction(brand.organisation.id(), session -> {
                 Sql.of("DELETE FROM epcis_event").execute(session);
                 return true;
             });

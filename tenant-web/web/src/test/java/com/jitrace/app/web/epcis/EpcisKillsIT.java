@@ -11,11 +11,11 @@ import static com.jitrace.app.web.epcis.TestEpcis.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.OutboxSender;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.testing.Crash;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.TestBrand;
 import jakarta.json.JsonObject;
@@ -108,7 +108,7 @@ class EpcisKillsIT {
     }
 
     private static List<String> texts(Sql query) {
-        return APPLICATION.the(Databases.class).read(BRAND.organisation.id(), query::texts);
+        return TestSessions.readOnly(BRAND.organisation.id(), query::texts);
     }
 
     private static JsonObject killedAndSentAgain(TestEpcis sender, List<JsonObject> events, int place)

@@ -14,9 +14,9 @@ import com.jitrace.app.exchange.epcis.format.EpcisDocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisSyntax;
 import com.jitrace.app.exchange.epcis.query.NewEpcisEventFinder;
 import com.jitrace.app.json.JsonFactory;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestReceiver;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -256,7 +256,7 @@ class EpcisQueriesIT {
                     .header("Location");
             MAKER.captured(step("repairing", "urn:example:repaired"));
             List<TestReceiver.Call> calls = new ArrayList<>(after(Duration.ZERO, receiver));
-            APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> {
+            TestSessions.inTransaction(BRAND.organisation.id(), session -> {
                 Sql.of("UPDATE epcis_subscription SET last_event = last_event - 1 WHERE query_name = 'repairs'")
                         .execute(session);
                 return true;

@@ -13,6 +13,7 @@ import com.jitrace.app.supply.recall.RecallAnswerService;
 import com.jitrace.app.supply.recall.RecallProgress;
 import com.jitrace.app.supply.recall.RecallService;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -117,7 +118,7 @@ class PartnershipsIT {
     @Test
     void theUpgradeEndsOnlyThePartnersThatWereDismissed() throws IOException {
         String dismissed = RIVALS.dismissed.party();
-        APPLICATION.the(Databases.class).control(session -> {
+        TestSessions.inControlTransaction(session -> {
             Sql.of("UPDATE partnership SET state = 'ACTIVE' WHERE party_id = ?", dismissed)
                     .execute(session);
             return true;
@@ -249,11 +250,9 @@ class PartnershipsIT {
                 .limit(2)
                 .toList();
         assertThat(links).doesNotHaveDuplicates().isNotEmpty().allMatch(link -> link.contains("#claim/"));
-        assertThat(APPLICATION
-                        .the(Databases.class)
-                        .of(
-                                BRAND.organisation.id(),
-                                Sql.of("SELECT idem_key FROM idempotency WHERE body LIKE '%#claim/%'")::texts))
+        assertThat(TestSessions.inTransaction(
+                        BRAND.organisation.id(),
+                        Sql.of("SELECT idem_key FROM idempotency WHERE body LIKE '%#claim/%'")::texts))
                 .isEmpty();
     }
 
@@ -389,7 +388,7 @@ class PartnershipsIT {
     }
 
     private static void execute(OrganisationId organisation, Sql change) {
-        APPLICATION.the(Databases.class).of(organisation, session -> {
+        TestSessions.inTransaction(organisation, session -> {
             change.execute(session);
             return true;
         });

@@ -2,9 +2,9 @@ package com.jitrace.app.web.epcis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -106,8 +106,7 @@ class SharedSerialsIT {
     }
 
     static List<String> steps(TestBrand brand, Batch item) {
-        return APPLICATION
-                .the(Databases.class)
-                .of(brand.organisation.id(), Sql.of("SELECT act FROM rm_event WHERE ref = ?", item.ref())::texts);
+        return TestSessions.inTransaction(
+                brand.organisation.id(), Sql.of("SELECT act FROM rm_event WHERE ref = ?", item.ref())::texts);
     }
 }

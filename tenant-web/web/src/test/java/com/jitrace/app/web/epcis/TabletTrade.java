@@ -12,6 +12,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestPartner;
@@ -52,7 +53,7 @@ abstract class TabletTrade {
                         "Line,warehouse,DE-BY,4012345000122," + WORKS.party,
                         "Depot,warehouse,DE-HH,4006381000017," + DEALER.party)
                 .expect(200);
-        APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> {
+        TestSessions.inTransaction(BRAND.organisation.id(), session -> {
             Sql.of(
                             "INSERT INTO partner_addressee (party_id, sees_party_id, created_at) VALUES (?, ?, 0)",
                             WORKS.party,

@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.organisation.tenancy.DatabaseDeadline;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import jakarta.servlet.Filter;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -18,7 +17,6 @@ import org.hibernate.JDBCException;
 import org.junit.jupiter.api.Test;
 
 class PublicDeadlineFilterIT {
-    private final Databases databases = TestApplication.running().the(Databases.class);
 
     @Test
     void aConsumersPageHasItsDeadlineAlsoWithASession() {
@@ -44,6 +42,8 @@ class PublicDeadlineFilterIT {
                 });
         Filter filter = new PublicDeadlineFilter(new DatabaseDeadline.Limit(Duration.ofMillis(300)));
         filter.doFilter(
-                request, null, (same, none) -> databases.readControl(Sql.of("SELECT SLEEP(?)", querySeconds)::number));
+                request,
+                null,
+                (same, none) -> TestSessions.readOnlyControl(Sql.of("SELECT SLEEP(?)", querySeconds)::number));
     }
 }

@@ -11,6 +11,7 @@ import com.jitrace.app.organisation.tenancy.UnfinishedWorkTracker;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestRules;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -267,7 +268,7 @@ class ItemFactsIT {
                 .batchId();
         long leaf = ((BatchOutcome.Final) APPLICATION.the(ChainGateway.class).outcome(batch)).firstIndex() + 1;
 
-        databases.of(
+        TestSessions.inTransaction(
                 BRAND.organisation.id(),
                 Sql.of("UPDATE attachment SET leaf_index = ? WHERE id = ?", leaf, copy.doc())::update);
 

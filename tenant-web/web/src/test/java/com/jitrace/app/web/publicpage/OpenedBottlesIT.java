@@ -6,9 +6,9 @@ import com.jitrace.app.consumer.hiddencode.OpenedItemSettingService;
 import com.jitrace.app.insight.monthly.MonthlyReport;
 import com.jitrace.app.insight.monthly.MonthlyReportService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.AtOnce;
@@ -315,12 +315,10 @@ class OpenedBottlesIT {
         Batch bottles = shipped(DEALER, 1);
         open(bottles, 0, SHANTOU);
         aDayPasses();
-        APPLICATION
-                .the(Databases.class)
-                .of(
-                        BRAND.organisation.id(),
-                        session -> Sql.of("DELETE FROM unsealing WHERE ref = ?", bottles.ref())
-                                .update(session));
+        TestSessions.inTransaction(
+                BRAND.organisation.id(),
+                session -> Sql.of("DELETE FROM unsealing WHERE ref = ?", bottles.ref())
+                        .update(session));
         assertThat(new Drinker().opens("/c/" + bottles.code(0))).contains(AMBER, " in Shantou");
     }
 

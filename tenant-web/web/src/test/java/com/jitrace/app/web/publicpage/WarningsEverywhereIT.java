@@ -16,6 +16,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.DatabaseOutage;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -66,7 +67,7 @@ class WarningsEverywhereIT {
 
     @AfterEach
     void forgetTheRestore() {
-        APPLICATION.the(Databases.class).control(session -> {
+        TestSessions.inControlTransaction(session -> {
             Sql.of("DELETE FROM restore_gap").execute(session);
             return true;
         });

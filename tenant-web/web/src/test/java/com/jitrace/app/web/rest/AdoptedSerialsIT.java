@@ -8,10 +8,10 @@ import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.background.WorkKind;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.Crash;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -257,11 +257,8 @@ class AdoptedSerialsIT {
             APPLICATION.clock().move(Duration.ofSeconds(20));
             APPLICATION.upkeep();
         }
-        long givenUp = APPLICATION
-                .the(Databases.class)
-                .read(
-                        BRAND.organisation.id(),
-                        Sql.of("SELECT COUNT(*) FROM serial_adoption WHERE state <> 'SENT'")::number);
+        long givenUp = TestSessions.readOnly(
+                BRAND.organisation.id(), Sql.of("SELECT COUNT(*) FROM serial_adoption WHERE state <> 'SENT'")::number);
         assertThat(givenUp).isZero();
         BRAND.admin.record("releases", Body.codes(scan("A"), scan("B"), scan("C")));
     }

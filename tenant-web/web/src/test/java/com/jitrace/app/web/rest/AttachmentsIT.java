@@ -3,7 +3,6 @@ package com.jitrace.app.web.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.UnfinishedWorkTracker;
 import com.jitrace.app.supply.dossier.DossierService;
@@ -11,6 +10,7 @@ import com.jitrace.app.supply.receiving.GateFeedbackService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestRules;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -218,7 +218,7 @@ class AttachmentsIT {
                 .containsExactlyInAnyOrder("2 QUARANTINE No certificate.", "1 QUARANTINE ");
         Sql againstRating =
                 Sql.of("SELECT refused_for FROM receiving_part WHERE ref = ? AND item_index = 0", castings.ref());
-        assertThat(APPLICATION.the(Databases.class).of(BRAND.organisation.id(), againstRating::texts))
+        assertThat(TestSessions.inTransaction(BRAND.organisation.id(), againstRating::texts))
                 .containsExactly("");
     }
 
@@ -433,9 +433,8 @@ class AttachmentsIT {
     void anAttachedFileOutlastsTheUploadsThatNothingRefersTo() {
         attach(FOUNDRY.supplier, "en10204", pdf, Body.of("heat", heat)).expect(200);
         String unused = SampleFiles.upload(BRAND.user, SampleFiles.document(heat + " unused"));
-        Databases databases = APPLICATION.the(Databases.class);
         for (TestOrganisation side : List.of(BRAND.organisation, FOUNDRY.organisation)) {
-            databases.of(
+            TestSessions.inTransaction(
                     side.id(), Sql.of("UPDATE media_file SET added_at = 1 WHERE hash IN (?, ?)", hash, unused)::update);
         }
 

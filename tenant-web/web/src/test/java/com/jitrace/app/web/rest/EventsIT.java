@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -121,7 +121,7 @@ class EventsIT {
     }
 
     private static void sql(TestOrganisation in, String change) {
-        APPLICATION.the(Databases.class).of(in.id(), session -> {
+        TestSessions.inTransaction(in.id(), session -> {
             Sql.of(change).execute(session);
             return true;
         });

@@ -3,9 +3,9 @@ package com.jitrace.app.web.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.unit.Sscc;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.Reply;
@@ -174,6 +174,6 @@ class LargeFilesIT {
     }
 
     private static long number(String query, String value) {
-        return APPLICATION.the(Databases.class).of(BRAND.organisation.id(), Sql.of(query, value)::number);
+        return TestSessions.inTransaction(BRAND.organisation.id(), Sql.of(query, value)::number);
     }
 }

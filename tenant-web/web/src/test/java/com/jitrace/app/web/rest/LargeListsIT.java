@@ -9,11 +9,11 @@ import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.insight.stock.GoodsRow;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.PagedRows;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.DatabaseWork;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.Reply;
@@ -85,7 +85,7 @@ class LargeListsIT {
                 SELECT 1000000 + i, 0, ref, k * 20, k * 20 + 19, 'receive', holder, 'DE-HH', 1, i FROM %1$s;
                 INSERT INTO rm_holding (ref, custodian, addressee, place, status, product_id, items, since, due, usual_millis)
                 SELECT ref, holder, '', 'DE-HH', 'released', product, 20, i, 0, 0 FROM %1$s""".formatted(groups);
-        APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> {
+        TestSessions.inTransaction(BRAND.organisation.id(), session -> {
             Stream.of(steps.split(";")).forEach(step -> Sql.of(step).execute(session));
             return Sql.of("ANALYZE TABLE product, code_batch, rm_batch, rm_run, rm_event, rm_holding")
                     .texts(session);

@@ -8,10 +8,10 @@ import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.link.SecretLink;
 import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.organisation.link.SecretLinkService;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.TestBrand;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,7 +103,7 @@ class MigratedValuesIT {
                                 .formatted(SecretTokens.sha256("code"), person.accountId(), now + 60_000));
         SecretLinkService links = TestApplication.running().the(SecretLinkService.class);
 
-        TestApplication.running().the(Databases.class).control(session -> {
+        TestSessions.inControlTransaction(session -> {
             Sql.of(ofApplications).execute(session);
             Sql.of(ofMailboxes).execute(session);
 
@@ -127,7 +127,7 @@ class MigratedValuesIT {
     private static void migrate(String file) throws IOException {
         List<String> statements =
                 List.of(Files.readString(MIGRATIONS.resolve(file)).split(";\n"));
-        TestApplication.running().the(Databases.class).of(BRAND.organisation.id(), session -> {
+        TestSessions.inTransaction(BRAND.organisation.id(), session -> {
             session.doWork(connection -> {
                 try (Statement statement = connection.createStatement()) {
                     for (String one : statements) {
@@ -140,10 +140,10 @@ class MigratedValuesIT {
     }
 
     private static void execute(Sql change) {
-        TestApplication.running().the(Databases.class).of(BRAND.organisation.id(), change::update);
+        TestSessions.inTransaction(BRAND.organisation.id(), change::update);
     }
 
     private static List<String> texts(String query) {
-        return TestApplication.running().the(Databases.class).of(BRAND.organisation.id(), Sql.of(query)::texts);
+        return TestSessions.inTransaction(BRAND.organisation.id(), Sql.of(query)::texts);
     }
 }

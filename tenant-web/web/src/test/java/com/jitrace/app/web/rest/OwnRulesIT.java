@@ -16,6 +16,7 @@ import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestRules;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.publicpage.FactCheckers;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -116,7 +117,7 @@ class OwnRulesIT {
                 .expect(200);
         ADMIN.post("rules/versions", Body.EMPTY).expect(200);
         ADMIN.get("rules/versions/0").expect(404);
-        APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> {
+        TestSessions.inTransaction(BRAND.organisation.id(), session -> {
             Sql.of("UPDATE outbox SET state = 'REFUSED' ORDER BY id DESC LIMIT 1")
                     .execute(session);
             return true;
@@ -364,7 +365,7 @@ class OwnRulesIT {
                         (earlier, next) -> Sql.of("? UNION ALL ?", earlier, next));
         String[] statements =
                 migration.substring(migration.indexOf("SET SESSION")).split(";\n", -1);
-        APPLICATION.the(Databases.class).of(old.organisation.id(), session -> {
+        TestSessions.inTransaction(old.organisation.id(), session -> {
             Sql.of(statements[0]).execute(session);
             return Sql.of(statements[1].replace("FROM brand_field", "FROM (?) brand_field"), rows)
                     .update(session);
@@ -474,7 +475,7 @@ class OwnRulesIT {
     }
 
     private static void execute(Sql statement) {
-        APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> statement.update(session));
+        TestSessions.inTransaction(BRAND.organisation.id(), session -> statement.update(session));
     }
 
     private static void publish(TestBrand brand, String json) {

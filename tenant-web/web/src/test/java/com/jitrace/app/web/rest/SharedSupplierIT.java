@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -286,7 +286,7 @@ class SharedSupplierIT {
 
     /** The manufacturers' rows were written, and the supplier's were not. */
     private static void forgetDeliveriesAsInACrash() {
-        APPLICATION.the(Databases.class).of(FOUNDRY.id(), session -> {
+        TestSessions.inTransaction(FOUNDRY.id(), session -> {
             Sql.of("UPDATE quality_notice_telling SET told_at = 0").execute(session);
             Sql.of("UPDATE event_cursor SET number = 0 WHERE subscriber = 'quality-notice-copies'")
                     .execute(session);

@@ -10,6 +10,7 @@ import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.Reply;
@@ -293,7 +294,7 @@ class AlertsIT {
 
     /** The clock is shared with other tests, whose authorisations would end. */
     private static void backdate(int alert, Duration time) {
-        APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> {
+        TestSessions.inTransaction(BRAND.organisation.id(), session -> {
             Sql.of("UPDATE alert SET changed_at = changed_at - ? WHERE id = ?", time.toMillis(), alert)
                     .execute(session);
             return true;

@@ -19,6 +19,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -104,7 +105,7 @@ class OneSourceIT {
     void theChecksOfAnEarlierReleaseCountAsIndependent() {
         IntStream.range(0, 20).forEach(item -> check(item, TOKYO, home + ":1"));
         only();
-        APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> {
+        TestSessions.inTransaction(BRAND.organisation.id(), session -> {
             Sql.of("UPDATE item_sighting SET source_hash = DEFAULT WHERE ref = ?", tins.ref())
                     .execute(session);
             return true;

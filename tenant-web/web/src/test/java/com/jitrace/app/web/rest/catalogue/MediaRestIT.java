@@ -4,9 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.media.MediaUploadService;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.testing.TestTroubles;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -150,9 +149,8 @@ class MediaRestIT {
 
         Reply library = BRAND.user.get("media");
         assertThat(library.text()).contains(named, again).doesNotContain(unnamed);
-        long stored = TestApplication.running()
-                .the(Databases.class)
-                .of(BRAND.organisation.id(), Sql.of("SELECT SUM(bytes) FROM media_file")::number);
+        long stored = TestSessions.inTransaction(
+                BRAND.organisation.id(), Sql.of("SELECT SUM(bytes) FROM media_file")::number);
         assertThat(library.object().getInt("bytes")).isEqualTo(stored);
         assertThat(name(unnamed).faults()).containsExactly("product.unknown-file");
     }
@@ -215,7 +213,7 @@ class MediaRestIT {
     }
 
     private static void change(Sql update) {
-        TestApplication.running().the(Databases.class).of(BRAND.organisation.id(), session -> {
+        TestSessions.inTransaction(BRAND.organisation.id(), session -> {
             update.execute(session);
             return true;
         });

@@ -8,11 +8,11 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.governance.branddomain.ServedDomainCache;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.CachedControlDatabaseValue;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -185,7 +185,7 @@ class BrandDomainsIT {
     @Test
     void aChangeByAnotherWebNodeCountsAfterSeconds() {
         validate(BRAND, NAME).expect(200);
-        APPLICATION.the(Databases.class).control(control -> {
+        TestSessions.inControlTransaction(control -> {
             Sql.of("DELETE FROM brand_domain WHERE name = ?", NAME).execute(control);
             return true;
         });

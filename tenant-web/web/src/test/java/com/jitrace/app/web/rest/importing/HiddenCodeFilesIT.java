@@ -8,10 +8,10 @@ import com.jitrace.app.organisation.importing.FileImportService;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportResult;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.console.file.ImportPreviewForm;
@@ -96,9 +96,7 @@ class HiddenCodeFilesIT {
 
     /** Every column of the file's row. */
     private static String stored(String id) {
-        return APPLICATION
-                .the(Databases.class)
-                .read(
+        return TestSessions.readOnly(
                         BRAND.organisation.id(),
                         session -> Sql.of("SELECT * FROM file_import WHERE id = ?", id)
                                 .first(session, row -> {

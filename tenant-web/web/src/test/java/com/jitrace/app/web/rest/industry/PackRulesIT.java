@@ -7,9 +7,9 @@ import com.jitrace.app.goods.context.ProductLabelTextReader;
 import com.jitrace.app.insight.industry.PackFindingCollectionTask;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.site.SiteService;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.BikePack;
@@ -382,7 +382,7 @@ class PackRulesIT {
 
     /** A running application cannot lose a pack, so the brand's data get the id of one that is not installed. */
     private static void renamePack(TestBrand brand) {
-        APPLICATION.the(Databases.class).of(brand.organisation.id(), session -> {
+        TestSessions.inTransaction(brand.organisation.id(), session -> {
             Sql.of("UPDATE pack_choice SET pack = 'gone' WHERE pack = 'bike'").execute(session);
             Sql.of("UPDATE opening SET content = REPLACE(content, 'bike.', 'gone.')")
                     .execute(session);

@@ -10,9 +10,9 @@ import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -183,22 +183,20 @@ class ChannelsIT {
     }
 
     private static List<String> columnsWith(String text) {
-        return APPLICATION
-                .the(Databases.class)
-                .of(
-                        BRAND.organisation.id(),
-                        session -> Sql.of(
-                                        "SELECT table_name, column_name FROM information_schema.columns WHERE table_schema = DATABASE()")
-                                .list(session, row -> List.of(row.getString(1), row.getString(2)))
-                                .stream()
-                                .filter(column -> Sql.of(
-                                                        "SELECT COUNT(*) FROM `" + column.getFirst() + "` WHERE CAST(`"
-                                                                + column.getLast() + "` AS BINARY) LIKE ?",
-                                                        Sql.containing(text))
-                                                .number(session)
-                                        > 0)
-                                .map(column -> String.join(".", column))
-                                .toList());
+        return TestSessions.inTransaction(
+                BRAND.organisation.id(),
+                session -> Sql.of(
+                                "SELECT table_name, column_name FROM information_schema.columns WHERE table_schema = DATABASE()")
+                        .list(session, row -> List.of(row.getString(1), row.getString(2)))
+                        .stream()
+                        .filter(column -> Sql.of(
+                                                "SELECT COUNT(*) FROM `" + column.getFirst() + "` WHERE CAST(`"
+                                                        + column.getLast() + "` AS BINARY) LIKE ?",
+                                                Sql.containing(text))
+                                        .number(session)
+                                > 0)
+                        .map(column -> String.join(".", column))
+                        .toList());
     }
 
     private static CheckVisitorData phone() {

@@ -11,6 +11,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.testing.Batch;
@@ -256,7 +257,7 @@ class PrintedLotsIT {
     }
 
     private static void execute(Sql statement) {
-        APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> {
+        TestSessions.inTransaction(BRAND.organisation.id(), session -> {
             statement.execute(session);
             return true;
         });

@@ -2,9 +2,8 @@ package com.jitrace.app.web.rest.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.TestBrand;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.Test;
 /** A cell lot in 100,000 bikes. The supplies are real; the assemblies are written into the read models, where a trace reads them. */
 @Tag("benchmark")
 class LargeTiersIT {
-    private static final TestApplication APPLICATION = TestApplication.running();
     private static final int ITEMS = TestSize.of("tiers.items", 100_000, 2_000);
 
     @Test
@@ -72,7 +70,7 @@ class LargeTiersIT {
                         line.customer().party,
                         1))
                 .toList();
-        APPLICATION.the(Databases.class).of(line.customer().organisation.id(), session -> {
+        TestSessions.inTransaction(line.customer().organisation.id(), session -> {
             Sql.insert(
                     session,
                     "INSERT INTO rm_part (leaf_index, part_ref, part_first, part_last, parent_ref, parent_index, in_leaf, in_author, in_time)",

@@ -2,9 +2,9 @@ package com.jitrace.app.web.rest.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -272,7 +272,7 @@ class SupplyConsentIT {
     }
 
     private static void execute(TestBrand brand, String change) {
-        APPLICATION.the(Databases.class).of(brand.organisation.id(), session -> {
+        TestSessions.inTransaction(brand.organisation.id(), session -> {
             Sql.of(change).execute(session);
             return true;
         });

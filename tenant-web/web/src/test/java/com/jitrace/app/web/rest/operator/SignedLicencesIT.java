@@ -3,10 +3,10 @@ package com.jitrace.app.web.rest.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.rest.AtOnce;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Body;
@@ -90,11 +90,11 @@ class SignedLicencesIT {
     }
 
     private static long submissions() {
-        return APPLICATION.the(Databases.class).of(OPERATORS.id(), Sql.of("SELECT COUNT(*) FROM outbox")::number);
+        return TestSessions.inTransaction(OPERATORS.id(), Sql.of("SELECT COUNT(*) FROM outbox")::number);
     }
 
     private static void change(TestOrganisation organisation, Sql update) {
-        APPLICATION.the(Databases.class).of(organisation.id(), session -> {
+        TestSessions.inTransaction(organisation.id(), session -> {
             update.execute(session);
             return true;
         });

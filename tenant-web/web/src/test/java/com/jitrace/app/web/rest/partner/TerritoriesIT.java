@@ -10,9 +10,9 @@ import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -235,7 +235,7 @@ class TerritoriesIT {
 
     /** Other tests share the clock, and their licences would run out. */
     private static void ageRevocation(String party, Duration by) {
-        APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> {
+        TestSessions.inTransaction(BRAND.organisation.id(), session -> {
             Sql.of("UPDATE territory SET revoke_at = revoke_at - ? WHERE party = ?", by.toMillis(), party)
                     .execute(session);
             return true;
@@ -332,6 +332,6 @@ class TerritoriesIT {
     }
 
     private static long number(Sql query) {
-        return APPLICATION.the(Databases.class).of(BRAND.organisation.id(), query::number);
+        return TestSessions.inTransaction(BRAND.organisation.id(), query::number);
     }
 }

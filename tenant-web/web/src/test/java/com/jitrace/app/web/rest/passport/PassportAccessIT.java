@@ -13,6 +13,7 @@ import com.jitrace.app.organisation.account.OrganisationCloser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -157,7 +158,7 @@ class PassportAccessIT {
                 .containsExactly("passports.registry-none");
         leaving.switchPack(false);
         assertThat(leaving.send(batch.gtin(), Map.of("mass", "1")).faults()).containsExactly("passports.no-pack");
-        APPLICATION.the(Databases.class).control(session -> {
+        TestSessions.inControlTransaction(session -> {
             Sql.of(
                             "UPDATE organisation SET ends_at = 1 WHERE id = ?",
                             leaving.brand().organisation.id().value())

@@ -12,6 +12,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.rest.route.StoryDoors.Door;
 import com.jitrace.app.web.rest.route.StoryStep.Kind;
 import com.jitrace.app.web.testing.ApiClient;
@@ -170,7 +171,7 @@ class EveryDoorIT {
                       e.prior_status, e.prior_lot, IF(e.act = 'pack', e.doc <> '', o.content))
                     FROM rm_event e LEFT JOIN opening o ON o.commitment = e.doc
                     WHERE e.ref = ? AND ? BETWEEN e.first_index AND e.last_index ORDER BY e.leaf_index""", bikes.ref(), firstItem(door));
-            return APPLICATION.the(Databases.class).of(BRAND.organisation.id(), events::texts);
+            return TestSessions.inTransaction(BRAND.organisation.id(), events::texts);
         }
     }
 

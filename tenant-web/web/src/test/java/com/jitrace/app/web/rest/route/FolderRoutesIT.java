@@ -6,12 +6,12 @@ import com.jitrace.app.exchange.route.IntegrationRouteControlService;
 import com.jitrace.app.exchange.route.IntegrationRouteRepository;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.background.TestHeartbeats;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.TestBrand;
@@ -69,7 +69,7 @@ class FolderRoutesIT {
             route.run();
             WebNode dead = new WebNode("c".repeat(32));
             // as if another node had died between the import and its receipt, holding the lease
-            TestRoute.APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> {
+            TestSessions.inTransaction(BRAND.organisation.id(), session -> {
                 Sql.of("DELETE FROM route_receipt").execute(session);
                 Sql.of("UPDATE route SET due_at = 0").execute(session);
                 assertThat(TestApplication.running()

@@ -2,9 +2,9 @@ package com.jitrace.app.web.rest.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestReceiver;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.Reply;
@@ -73,9 +73,7 @@ class RouteAccessIT {
                         "HTTP",
                         Body.of("address", shop.url()).and("api-key", TestRoute.SECRET))) {
             assertThat(route.read().toString()).doesNotContain(TestRoute.SECRET);
-            assertThat(TestRoute.APPLICATION
-                            .the(Databases.class)
-                            .of(
+            assertThat(TestSessions.inTransaction(
                                     BRAND.organisation.id(),
                                     Sql.of("SELECT CONCAT(settings, wrapped_key) FROM route")::texts)
                             .toString())

@@ -2,10 +2,10 @@ package com.jitrace.app.web.rest.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.OutboxSender;
 import com.jitrace.app.testing.TestReceiver;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -48,9 +48,8 @@ class ShopOrdersIT {
             assertThat(BRAND.user.list("shop-orders?number=1001"))
                     .singleElement()
                     .satisfies(one -> assertThat(one.getString("region")).isEqualTo("DE-BY"));
-            assertThat(TestRoute.APPLICATION
-                            .the(Databases.class)
-                            .of(BRAND.organisation.id(), Sql.of("SELECT content FROM route_receipt")::texts)
+            assertThat(TestSessions.inTransaction(
+                                    BRAND.organisation.id(), Sql.of("SELECT content FROM route_receipt")::texts)
                             .toString())
                     .contains("DE-BY")
                     .doesNotContain("München", "Haupt");

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.goods.media.MediaUploadService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestRules;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.Dossiers;
@@ -80,14 +80,13 @@ class StepFilesIT {
     @Test
     void aStepIsRefusedWhileTheBrandHasNoRoomForItsFile() {
         SampleFiles.upload(LAB.distributor, report);
-        Databases databases = APPLICATION.the(Databases.class);
-        databases.of(
+        TestSessions.inTransaction(
                 BRAND.organisation.id(),
                 Sql.of("UPDATE media_space SET bytes = bytes + ?", MediaUploadService.SPACE_BYTES_MAX)::update);
         try {
             assertThat(LAB.distributor.post("steps", tasting()).faults()).containsExactly("attachment.no-space");
         } finally {
-            databases.of(
+            TestSessions.inTransaction(
                     BRAND.organisation.id(),
                     Sql.of("UPDATE media_space SET bytes = bytes - ?", MediaUploadService.SPACE_BYTES_MAX)::update);
         }

@@ -9,9 +9,9 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.partner.PartnershipService;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -255,7 +255,7 @@ class TransportsIT {
                 .startsWith("1 ")
                 .contains("no entry, record or document names it");
 
-        APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> {
+        TestSessions.inTransaction(BRAND.organisation.id(), session -> {
             Sql.of("UPDATE waypoint SET latitude = latitude + 1 WHERE transport_id = ? AND number = 2", transport.id())
                     .execute(session);
             return true;
@@ -359,7 +359,7 @@ class TransportsIT {
     @Test
     void aTransportAndALinkOfAnEarlierReleaseKeepWorking() {
         String link = transport.link(SENDER);
-        APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> {
+        TestSessions.inTransaction(BRAND.organisation.id(), session -> {
             Sql.of("UPDATE transport SET opened_by = DEFAULT WHERE id = ?", transport.id())
                     .execute(session);
             Sql.of("UPDATE secret_link SET account_id = DEFAULT WHERE subject = ?", transport.id())

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.organisation.factor.SessionAssuranceService;
 import com.jitrace.app.organisation.signon.SignOnService;
 import com.jitrace.app.organisation.tenancy.DatabaseDeadline;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.security.SecurityFilter;
 import com.jitrace.app.web.security.SessionGuard;
 import com.jitrace.app.web.testing.ApiClient;
@@ -58,7 +58,7 @@ class CallerAuthenticationIT {
                 });
         new CallerAuthentication(
                         credential -> {
-                            application.the(Databases.class).readControl(Sql.of("SELECT SLEEP(?)", seconds)::number);
+                            TestSessions.readOnlyControl(Sql.of("SELECT SLEEP(?)", seconds)::number);
                             return CredentialValidationResult.INVALID_RESULT;
                         },
                         application.the(SessionGuard.class),
