@@ -15,7 +15,6 @@ import com.jitrace.app.sync.readmodel.PartnerStockQueries;
 import com.jitrace.app.sync.readmodel.ReturnByNonSellerQueries;
 import com.jitrace.app.sync.readmodel.StockQueries;
 import jakarta.enterprise.context.Dependent;
-import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 
@@ -23,13 +22,6 @@ import java.util.List;
 @Dependent
 class AlertItemRangeQueries {
     private static final String HOLDER = "IF(a.withheld_partner = '', a.partner, a.withheld_partner)";
-
-    private final DeliveryStateQueries.Factory arrivalQueriesFactory;
-
-    @Inject
-    AlertItemRangeQueries(DeliveryStateQueries.Factory arrivalQueriesFactory) {
-        this.arrivalQueriesFactory = arrivalQueriesFactory;
-    }
 
     /** A query with the columns ref, first_index, last_index, places (as {@link CheckPlace} stores them) and holder. Its rows may overlap. */
     Sql of(Alert alert, long now) {
@@ -86,7 +78,7 @@ class AlertItemRangeQueries {
                 Sql.of(
                         "SELECT h.ref, h.first_index, h.last_index, '' AS places, h.addressee AS holder FROM (?) h WHERE ?",
                         PartnerStockQueries.runsExpectedBy(finding.partner(), goods.ref()),
-                        arrivalQueriesFactory.create("h", now).isLate());
+                        DeliveryStateQueries.conditions("h", now).isLate());
             case CONSUMER_REPORT ->
                 Sql.of(
                         "SELECT p.ref, p.item_index AS first_index, p.item_index AS last_index, GROUP_CONCAT(DISTINCT p.region SEPARATOR ' ') AS places,"

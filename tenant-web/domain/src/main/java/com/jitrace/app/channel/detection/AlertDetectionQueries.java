@@ -37,18 +37,15 @@ class AlertDetectionQueries {
     private final Session session;
     private final AlertRepository alertRepository;
     private final CheckSightingRepository.Factory sightingRepositoryFactory;
-    private final DeliveryStateQueries.Factory arrivalQueriesFactory;
 
     @Inject
     AlertDetectionQueries(
             Session session,
             AlertRepository alertRepository,
-            CheckSightingRepository.Factory sightingRepositoryFactory,
-            DeliveryStateQueries.Factory arrivalQueriesFactory) {
+            CheckSightingRepository.Factory sightingRepositoryFactory) {
         this.session = session;
         this.alertRepository = alertRepository;
         this.sightingRepositoryFactory = sightingRepositoryFactory;
-        this.arrivalQueriesFactory = arrivalQueriesFactory;
     }
 
     /** Only a brand has batches, so a partner that sent goods gets no finding. */
@@ -150,7 +147,7 @@ class AlertDetectionQueries {
                 GROUP BY h.addressee""",
                         PartnerStockQueries.expectedGoods(),
                         AlertRepository.lastDecisions(AlertKind.LATE_SHIPMENT),
-                        arrivalQueriesFactory.create("h", now).isLate())
+                        DeliveryStateQueries.conditions("h", now).isLate())
                 .list(session, LateGoods.class);
     }
 }

@@ -28,9 +28,9 @@ public class AlertThresholdService {
     private final UnitOfWork unitOfWork;
     private final SecurityLog log;
     private final AlertDetectionQueries alertDetectionQueries;
-    private final DiversionDetector.Factory diversionsFactory;
+    private final DiversionDetector diversionDetector;
     private final AlertThresholdRepository alertThresholdRepository;
-    private final DiversionDestinationQueries.Factory destinationQueriesFactory;
+    private final DiversionDestinationQueries diversionDestinationQueries;
     private final ScoreReplayQueries scoreReplayQueries;
     private final StockQueries stockQueries;
 
@@ -39,17 +39,17 @@ public class AlertThresholdService {
             UnitOfWork unitOfWork,
             SecurityLog log,
             AlertDetectionQueries alertDetectionQueries,
-            DiversionDetector.Factory diversionsFactory,
+            DiversionDetector diversionDetector,
             AlertThresholdRepository alertThresholdRepository,
-            DiversionDestinationQueries.Factory destinationQueriesFactory,
+            DiversionDestinationQueries diversionDestinationQueries,
             ScoreReplayQueries scoreReplayQueries,
             StockQueries stockQueries) {
         this.unitOfWork = unitOfWork;
         this.log = log;
         this.alertDetectionQueries = alertDetectionQueries;
-        this.diversionsFactory = diversionsFactory;
+        this.diversionDetector = diversionDetector;
         this.alertThresholdRepository = alertThresholdRepository;
-        this.destinationQueriesFactory = destinationQueriesFactory;
+        this.diversionDestinationQueries = diversionDestinationQueries;
         this.scoreReplayQueries = scoreReplayQueries;
         this.stockQueries = stockQueries;
     }
@@ -66,8 +66,8 @@ public class AlertThresholdService {
         try (var slot = SLOTS.take()) {
             return unitOfWork.inTransaction(() -> ThresholdDryRun.of(
                     alertDetectionQueries,
-                    diversionsFactory,
-                    destinationQueriesFactory,
+                    diversionDetector,
+                    diversionDestinationQueries,
                     scoreReplayQueries,
                     stockQueries,
                     thresholds,

@@ -26,16 +26,10 @@ import java.util.stream.Stream;
 
 /**
  * Judges where a partner's goods are checked, in the caller's transaction on the brand's database. docs/protect/alerts.md explains the rules.
- *
- * @param now milliseconds since 1970
+ * Times are milliseconds since 1970.
  */
-record DiversionDetector(
-        AlertRepository alertRepository,
-        AlertDetectionQueries detectionQueries,
-        DiversionDestinationQueries.Factory destinationQueriesFactory,
-        TerritoryQueries territoryQueries,
-        AlertThresholds thresholds,
-        long now) {
+@Dependent
+class DiversionDetector {
     /** @param outside the sightings that show it */
     private record Signs(CheckSightingRepository outside, boolean weak, List<AlertFinding.Reason> reasons) {
         AlertStrength strength() {
@@ -43,56 +37,82 @@ record DiversionDetector(
         }
     }
 
+    private final AlertRepository alertRepository;
+    private final AlertDetectionQueries alertDetectionQueries;
+    private final DiversionDestinationQueries diversionDestinationQueries;
+    private final TerritoryQueries territoryQueries;
+
+    @Inject
+    DiversionDetector(
+            AlertRepository alertRepository,
+            AlertDetectionQueries alertDetectionQueries,
+            DiversionDestinationQueries diversionDestinationQueries,
+            TerritoryQueries territoryQueries) {
+        this.alertRepository = alertRepository;
+        this.alertDetectionQueries = alertDetectionQueries;
+        this.diversionDestinationQueries = diversionDestinationQueries;
+        this.territoryQueries = territoryQueries;
+    }
+
     /** Judges the destination of a check within the partner's country. */
-    Optional<AlertFinding> ofDestination(SuspiciousCheckEvent sighted) {
-        return destinations().routeOf(sighted).flatMap(this::ofRoute);
+    Optional<AlertFinding> ofDestination(SuspiciousCheckEvent sighted, AlertThresholds thresholds, long now) {
+        return diversionDestinationQueries.routeOf(sighted).flatMap(route -> ofRoute(route, thresholds, now));
     }
 
-    Optional<AlertFinding> ofRoute(DiversionDestinationQueries.Route route) {
-        return new DomesticDiversionDetector(destinations(), thresholds)
+    Optional<AlertFinding> ofRoute(DiversionDestinationQueries.Route route, AlertThresholds thresholds, long now) {
+        return new DomesticDiversionDetector(diversionDestinationQueries, periodUntil(now), thresholds)
                 .judge(route)
-                .map(this::withTerritory);
+                .map(found -> withTerritory(found, now));
     }
 
-    DiversionDestinationQueries destinations() {
+    static DiversionDestinationQueries.Period periodUntil(long now) {
         Duration time = Duration.ofMillis(now);
-        return destinationQueriesFactory.create(
+        return new DiversionDestinationQueries.Period(
                 time.minus(AlertFinding.PARTNER_PERIOD).toDays(), time.toDays());
     }
 
     /** A partner that diverts many lots gets one alert for them, but a lot keeps the alert that it has. */
-    Optional<AlertFinding> afterCheckOf(CheckSightingRepository.PartnerLot lot) {
+    Optional<AlertFinding> afterCheckOf(CheckSightingRepository.PartnerLot lot, AlertThresholds thresholds, long now) {
         if (alertRepository
                 .latest(AlertKind.DIVERSION, SightingFindingFactory.subject(lot))
                 .isPresent()) {
-            return ofLot(lot);
+            return ofLot(lot, thresholds, now);
         }
-        Optional<AlertFinding> ofPartner = ofPartner(lot.holder());
+        Optional<AlertFinding> ofPartner = ofPartner(lot.holder(), thresholds, now);
         return ofPartner
                 .filter(finding -> finding.strength() != AlertStrength.WEAK)
-                .or(() -> ofLot(lot))
+                .or(() -> ofLot(lot, thresholds, now))
                 .or(() -> ofPartner);
     }
 
     /** What holds now about the subject of an earlier finding. */
-    Optional<AlertFinding> again(AlertFinding earlier) {
+    Optional<AlertFinding> again(AlertFinding earlier, AlertThresholds thresholds, long now) {
         if (earlier.destination().isPresent()) {
-            return ofRoute(new DiversionDestinationQueries.Route(
-                    earlier.partner(), earlier.destination().get()));
+            return ofRoute(
+                    new DiversionDestinationQueries.Route(
+                            earlier.partner(), earlier.destination().get()),
+                    thresholds,
+                    now);
         }
-        return earlier.isOfPartner() ? ofPartner(earlier.partner()) : ofLot(lotOf(earlier));
+        return earlier.isOfPartner()
+                ? ofPartner(earlier.partner(), thresholds, now)
+                : ofLot(lotOf(earlier), thresholds, now);
     }
 
-    Optional<AlertFinding> ofLot(CheckSightingRepository.PartnerLot lot) {
-        CheckSightingRepository all = detectionQueries.sightingsOf(lot).with(CheckConcern.NONE, CheckConcern.OUTSIDE);
+    Optional<AlertFinding> ofLot(CheckSightingRepository.PartnerLot lot, AlertThresholds thresholds, long now) {
+        CheckSightingRepository all =
+                alertDetectionQueries.sightingsOf(lot).with(CheckConcern.NONE, CheckConcern.OUTSIDE);
         return judge(
-                byShare(lot.holder(), all, CheckSightingRepository::shares).or(() -> byCountry(lot, all, all::shareIn)),
-                () -> byShare(lot.holder(), all, CheckSightingRepository::sharesByVoices)
-                        .or(() -> byCountry(lot, all, all::shareByVoicesIn)),
-                signs -> ofLot(lot, signs));
+                byShare(lot.holder(), all, CheckSightingRepository::shares, thresholds)
+                        .or(() -> byCountry(lot, all, all::shareIn, thresholds, now)),
+                () -> byShare(lot.holder(), all, CheckSightingRepository::sharesByVoices, thresholds)
+                        .or(() -> byCountry(lot, all, all::shareByVoicesIn, thresholds, now)),
+                signs -> findingOfLot(lot, signs),
+                thresholds,
+                now);
     }
 
-    private static AlertFinding ofLot(CheckSightingRepository.PartnerLot lot, Signs signs) {
+    private static AlertFinding findingOfLot(CheckSightingRepository.PartnerLot lot, Signs signs) {
         return SightingFindingFactory.ofLot(
                 AlertKind.DIVERSION,
                 lot,
@@ -103,37 +123,45 @@ record DiversionDetector(
 
     /** Each item counts towards an alert, because many phones can share a carrier's network. More than a weak one needs its rule to hold by voices too. */
     private Optional<AlertFinding> judge(
-            Optional<Signs> byItems, Supplier<Optional<Signs>> byVoices, Function<Signs, AlertFinding> finding) {
+            Optional<Signs> byItems,
+            Supplier<Optional<Signs>> byVoices,
+            Function<Signs, AlertFinding> finding,
+            AlertThresholds thresholds,
+            long now) {
         return byItems.filter(signs -> signs.outside().trips() >= thresholds.divertedItems())
                 .map(signs -> byVoices.get()
                         .filter(backed -> !backed.outside().areOfOneSource())
                         .map(finding)
-                        .map(this::withTerritory)
+                        .map(found -> withTerritory(found, now))
                         .orElseGet(() -> finding.apply(signs).uncorroborated()));
     }
 
-    private AlertFinding withTerritory(AlertFinding finding) {
+    private AlertFinding withTerritory(AlertFinding finding, long now) {
         return finding.withTerritory(
                 territoryQueries.of(finding.partner()).present(finding.goods().productId(), now));
     }
 
     /** Adds up the partner's lots that have no alert of their own. One diverted lot and a stray item of another are left to the rule for lots. */
-    private Optional<AlertFinding> ofPartner(String party) {
-        CheckSightingRepository all = withoutAlert(party);
+    private Optional<AlertFinding> ofPartner(String party, AlertThresholds thresholds, long now) {
+        CheckSightingRepository all = withoutAlert(party, now);
         Predicate<Signs> ofSeveralLots = signs -> signs.outside().itemsOfFurtherLots() >= thresholds.divertedItems();
         return judge(
-                byShare(party, all, CheckSightingRepository::shares).filter(ofSeveralLots),
-                () -> byShare(party, all, CheckSightingRepository::sharesByVoices)
+                byShare(party, all, CheckSightingRepository::shares, thresholds).filter(ofSeveralLots),
+                () -> byShare(party, all, CheckSightingRepository::sharesByVoices, thresholds)
                         .filter(ofSeveralLots),
-                signs -> ofPartner(AlertKind.DIVERSION, party, signs));
+                signs -> findingOfPartner(AlertKind.DIVERSION, party, signs),
+                thresholds,
+                now);
     }
 
-    Optional<AlertFinding> ofSales(String party) {
-        CheckSightingRepository sold = recent(party).with(CheckConcern.SOLD);
+    Optional<AlertFinding> ofSales(String party, AlertThresholds thresholds, long now) {
+        CheckSightingRepository sold = recent(party, now).with(CheckConcern.SOLD);
         return judge(
                 bySales(sold, sold.shareIn("")),
                 () -> bySales(sold, sold.shareByVoicesIn("")),
-                signs -> ofPartner(AlertKind.SALES_ABROAD, party, signs));
+                signs -> findingOfPartner(AlertKind.SALES_ABROAD, party, signs),
+                thresholds,
+                now);
     }
 
     private static Optional<Signs> bySales(CheckSightingRepository sold, CountryCheckShare abroad) {
@@ -143,7 +171,7 @@ record DiversionDetector(
                         sold.abroad(), false, List.of(new AlertFinding.Reason("sales-abroad", share.percent()))));
     }
 
-    private static AlertFinding ofPartner(AlertKind kind, String party, Signs signs) {
+    private static AlertFinding findingOfPartner(AlertKind kind, String party, Signs signs) {
         CheckSightingRepository.Sum sum = signs.outside().sum();
         return new AlertFinding(
                 kind,
@@ -159,7 +187,8 @@ record DiversionDetector(
     private Optional<Signs> byShare(
             String party,
             CheckSightingRepository all,
-            Function<CheckSightingRepository, PartnerLotDiversionCounts> count) {
+            Function<CheckSightingRepository, PartnerLotDiversionCounts> count,
+            AlertThresholds thresholds) {
         PartnerLotDiversionCounts shares = count.apply(all);
         CheckSightingRepository outside = all.with(CheckConcern.OUTSIDE);
         List<AlertFinding.Reason> reasons = new ArrayList<>();
@@ -179,15 +208,16 @@ record DiversionDetector(
         }
         return Optional.of(all)
                 .filter(some -> shares.isScattered(thresholds))
-                .flatMap(some -> scattered(party, some, count))
-                .or(() -> byGuesses(outside, shares));
+                .flatMap(some -> scattered(party, some, count, thresholds))
+                .or(() -> byGuesses(outside, shares, thresholds));
     }
 
     /** Leaves out the destinations that have an alert of their own. */
     private Optional<Signs> scattered(
             String party,
             CheckSightingRepository all,
-            Function<CheckSightingRepository, PartnerLotDiversionCounts> count) {
+            Function<CheckSightingRepository, PartnerLotDiversionCounts> count,
+            AlertThresholds thresholds) {
         List<String> alerted = standing(party)
                 .flatMap(finding -> finding.destination().stream())
                 .toList();
@@ -204,7 +234,8 @@ record DiversionDetector(
                                 new AlertFinding.Reason("scattered", ""))));
     }
 
-    private Optional<Signs> byGuesses(CheckSightingRepository outside, PartnerLotDiversionCounts shares) {
+    private Optional<Signs> byGuesses(
+            CheckSightingRepository outside, PartnerLotDiversionCounts shares, AlertThresholds thresholds) {
         return shares.seemsDiverted(thresholds)
                 ? Optional.of(new Signs(
                         outside.guessed(),
@@ -217,12 +248,14 @@ record DiversionDetector(
     private Optional<Signs> byCountry(
             CheckSightingRepository.PartnerLot lot,
             CheckSightingRepository all,
-            Function<String, CountryCheckShare> shareIn) {
+            Function<String, CountryCheckShare> shareIn,
+            AlertThresholds thresholds,
+            long now) {
         CheckSightingRepository outside = all.with(CheckConcern.OUTSIDE);
         return outside.topCountry(thresholds.divertedItems())
                 .map(shareIn)
                 .filter(share -> share.standsOutFrom(
-                        withoutAlert(lot.holder()).withoutLot(lot).shareIn(share.country()), thresholds))
+                        withoutAlert(lot.holder(), now).withoutLot(lot).shareIn(share.country()), thresholds))
                 .map(share -> new Signs(
                         outside.namedOrAbroad(),
                         false,
@@ -231,8 +264,8 @@ record DiversionDetector(
                                 new AlertFinding.Reason("one-country-share", share.percent()))));
     }
 
-    private CheckSightingRepository withoutAlert(String party) {
-        CheckSightingRepository rest = recent(party).with(CheckConcern.NONE, CheckConcern.OUTSIDE);
+    private CheckSightingRepository withoutAlert(String party, long now) {
+        CheckSightingRepository rest = recent(party, now).with(CheckConcern.NONE, CheckConcern.OUTSIDE);
         for (AlertFinding finding : standing(party).toList()) {
             if (!finding.isOfPartner() && finding.destination().isEmpty()) {
                 rest = rest.withoutLot(lotOf(finding));
@@ -248,43 +281,12 @@ record DiversionDetector(
                 .map(Alert::finding);
     }
 
-    private CheckSightingRepository recent(String party) {
-        return detectionQueries.sightingsSince(party, now - AlertFinding.PARTNER_PERIOD.toMillis());
+    private CheckSightingRepository recent(String party, long now) {
+        return alertDetectionQueries.sightingsSince(party, now - AlertFinding.PARTNER_PERIOD.toMillis());
     }
 
     private static CheckSightingRepository.PartnerLot lotOf(AlertFinding finding) {
         AlertFinding.Goods goods = finding.goods();
         return new CheckSightingRepository.PartnerLot(finding.partner(), goods.productId(), goods.lot(), goods.ref());
-    }
-
-    /** Holds what each {@link DiversionDetector} needs, so that its callers do not. */
-    @Dependent
-    static class Factory {
-        private final AlertRepository alertRepository;
-        private final AlertDetectionQueries alertDetectionQueries;
-        private final DiversionDestinationQueries.Factory destinationQueriesFactory;
-        private final TerritoryQueries territoryQueries;
-
-        @Inject
-        Factory(
-                AlertRepository alertRepository,
-                AlertDetectionQueries alertDetectionQueries,
-                DiversionDestinationQueries.Factory destinationQueriesFactory,
-                TerritoryQueries territoryQueries) {
-            this.alertRepository = alertRepository;
-            this.alertDetectionQueries = alertDetectionQueries;
-            this.destinationQueriesFactory = destinationQueriesFactory;
-            this.territoryQueries = territoryQueries;
-        }
-
-        DiversionDetector create(AlertThresholds thresholds, long now) {
-            return new DiversionDetector(
-                    alertRepository,
-                    alertDetectionQueries,
-                    destinationQueriesFactory,
-                    territoryQueries,
-                    thresholds,
-                    now);
-        }
     }
 }

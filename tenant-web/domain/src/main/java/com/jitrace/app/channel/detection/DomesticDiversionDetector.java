@@ -16,7 +16,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Judges whether a partner diverts goods to one city or region of its own country. docs/protect/alerts.md explains the rule. */
-record DomesticDiversionDetector(DiversionDestinationQueries queries, AlertThresholds thresholds) {
+record DomesticDiversionDetector(
+        DiversionDestinationQueries queries, DiversionDestinationQueries.Period period, AlertThresholds thresholds) {
 
     /**
      * Goods whose share in the destination stands out.
@@ -40,7 +41,7 @@ record DomesticDiversionDetector(DiversionDestinationQueries queries, AlertThres
 
     /** The partner's lots are added up, because few items of each are checked. A single lot counts too, because the others could hide it. */
     Optional<AlertFinding> judge(Route route) {
-        CheckSightingRepository all = queries.ofPartner(route.holder());
+        CheckSightingRepository all = queries.ofPartner(route.holder(), period);
         Stream<Optional<Evidence>> ofLots = queries.lots(route, DestinationCheckShare.itemsMin(thresholds)).stream()
                 .map(lot -> evidence(queries.ofLot(lot), route, "destination-share-of-lot"));
         return Stream.concat(Stream.of(evidence(all, route, "destination-share")), ofLots)
@@ -68,7 +69,7 @@ record DomesticDiversionDetector(DiversionDestinationQueries queries, AlertThres
         if (AdministrativeDivisions.isCounty(route.destination())) {
             return DestinationCheckShare.USUAL_IN_NEXT_COUNTY;
         }
-        DestinationCheckShare others = queries.ofOthers(region, route);
+        DestinationCheckShare others = queries.ofOthers(region, route, period);
         return AdministrativeDivisions.capital(region).equals(Optional.of(route.destination()))
                 ? others.asUsualInCapital()
                 : others.asUsual();

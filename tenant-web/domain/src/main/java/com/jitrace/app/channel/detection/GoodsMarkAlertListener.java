@@ -5,6 +5,7 @@ import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRecorder;
 import com.jitrace.app.consumer.scananalysis.AlertThresholdRepository;
+import com.jitrace.app.consumer.scananalysis.AlertThresholds;
 import com.jitrace.app.consumer.scananalysis.CheckConcern;
 import com.jitrace.app.consumer.scananalysis.CheckSightingRepository;
 import com.jitrace.app.geo.AreaHierarchy;
@@ -27,7 +28,7 @@ class GoodsMarkAlertListener implements DomainEventListener {
     private final Databases databases;
     private final AlertRecorder alertRecorder;
     private final AlertDetectionQueries alertDetectionQueries;
-    private final DiversionDetector.Factory diversionsFactory;
+    private final DiversionDetector diversionDetector;
     private final ResurfacedGoodsDetector resurfacedGoodsDetector;
     private final OutsideSaleDetector outsideSaleDetector;
     private final AlertThresholdRepository alertThresholdRepository;
@@ -38,7 +39,7 @@ class GoodsMarkAlertListener implements DomainEventListener {
             Databases databases,
             AlertRecorder alertRecorder,
             AlertDetectionQueries alertDetectionQueries,
-            DiversionDetector.Factory diversionsFactory,
+            DiversionDetector diversionDetector,
             ResurfacedGoodsDetector resurfacedGoodsDetector,
             OutsideSaleDetector outsideSaleDetector,
             AlertThresholdRepository alertThresholdRepository,
@@ -46,7 +47,7 @@ class GoodsMarkAlertListener implements DomainEventListener {
         this.databases = databases;
         this.alertRecorder = alertRecorder;
         this.alertDetectionQueries = alertDetectionQueries;
-        this.diversionsFactory = diversionsFactory;
+        this.diversionDetector = diversionDetector;
         this.resurfacedGoodsDetector = resurfacedGoodsDetector;
         this.outsideSaleDetector = outsideSaleDetector;
         this.alertThresholdRepository = alertThresholdRepository;
@@ -68,7 +69,7 @@ class GoodsMarkAlertListener implements DomainEventListener {
         return databases.inTransaction(organisation, () -> {
             if (event.type().equals(TerritoryBackdatedEvent.TYPE)) {
                 TerritoryBackdatedEvent territory = event.as(TerritoryBackdatedEvent.class);
-                excuse(diversionsFactory.create(alertThresholdRepository.find(), event.happenedAt()), territory);
+                excuse(territory, event.happenedAt());
                 outsideSaleDetector.review(territory.party(), event.happenedAt());
                 return Result.DONE;
             }
@@ -80,7 +81,7 @@ class GoodsMarkAlertListener implements DomainEventListener {
                     Stream.concat(lost.lots().stream(), testers.lots().stream()).toList();
             lost.changeTo(CheckConcern.LOST);
             testers.delete();
-            judgeAgain(diversionsFactory.create(alertThresholdRepository.find(), event.happenedAt()), lots);
+            judgeAgain(lots, event.happenedAt());
 
             alertRecorder.replace(AlertKind.LOST_GOODS_CHECKED, resurfacedGoodsDetector.checked());
             alertRecorder.replace(AlertKind.LOST_GOODS_RECORDED, resurfacedGoodsDetector.recorded());
@@ -92,7 +93,7 @@ class GoodsMarkAlertListener implements DomainEventListener {
         });
     }
 
-    private void excuse(DiversionDetector diversions, TerritoryBackdatedEvent territory) {
+    private void excuse(TerritoryBackdatedEvent territory, long now) {
         CheckSightingRepository outside = alertDetectionQueries
                 .sightingsSince(territory.party(), territory.from())
                 .with(CheckConcern.OUTSIDE);
@@ -102,11 +103,11 @@ class GoodsMarkAlertListener implements DomainEventListener {
         List<CheckSightingRepository.PartnerLot> lots = fitting.lots();
         fitting.abroad().delete();
         fitting.changeTo(CheckConcern.NONE);
-        judgeAgain(diversions, lots);
+        judgeAgain(lots, now);
     }
 
-    private void judgeAgain(DiversionDetector diversions, List<CheckSightingRepository.PartnerLot> lots) {
-
+    private void judgeAgain(List<CheckSightingRepository.PartnerLot> lots, long now) {
+        AlertThresholds thresholds = alertThresholdRepository.find();
         List<String> subjects = lots.stream()
                 .flatMap(lot -> Stream.of(lot.holder(), SightingFindingFactory.subject(lot)))
                 .toList();
@@ -118,8 +119,8 @@ class GoodsMarkAlertListener implements DomainEventListener {
                         : subjects.contains(alert.finding().subject()))
                 .toList();
         for (Alert alert : concerned) {
-            diversions
-                    .again(alert.finding())
+            diversionDetector
+                    .again(alert.finding(), thresholds, now)
                     .ifPresentOrElse(
                             finding -> alertRecorder.raise(finding),
                             () -> alertRecorder.end(

@@ -35,27 +35,27 @@ class SightingAlertListener implements DomainEventListener {
     private final Databases databases;
     private final AlertRecorder alertRecorder;
     private final AlertDetectionQueries alertDetectionQueries;
-    private final DiversionDetector.Factory diversionsFactory;
+    private final DiversionDetector diversionDetector;
     private final ResurfacedGoodsDetector resurfacedGoodsDetector;
     private final AlertThresholdRepository alertThresholdRepository;
-    private final DeliveryStateQueries.Factory arrivalQueriesFactory;
+    private final DeliveryStateQueries deliveryStateQueries;
 
     @Inject
     SightingAlertListener(
             Databases databases,
             AlertRecorder alertRecorder,
             AlertDetectionQueries alertDetectionQueries,
-            DiversionDetector.Factory diversionsFactory,
+            DiversionDetector diversionDetector,
             ResurfacedGoodsDetector resurfacedGoodsDetector,
             AlertThresholdRepository alertThresholdRepository,
-            DeliveryStateQueries.Factory arrivalQueriesFactory) {
+            DeliveryStateQueries deliveryStateQueries) {
         this.databases = databases;
         this.alertRecorder = alertRecorder;
         this.alertDetectionQueries = alertDetectionQueries;
-        this.diversionsFactory = diversionsFactory;
+        this.diversionDetector = diversionDetector;
         this.resurfacedGoodsDetector = resurfacedGoodsDetector;
         this.alertThresholdRepository = alertThresholdRepository;
-        this.arrivalQueriesFactory = arrivalQueriesFactory;
+        this.deliveryStateQueries = deliveryStateQueries;
     }
 
     @Override
@@ -76,9 +76,8 @@ class SightingAlertListener implements DomainEventListener {
         return databases.inTransaction(organisation, () -> {
             // first, so that the items of this alert do not count as scattered too
             if (sighted.concern().equals(CheckConcern.OUTSIDE.name())) {
-                diversionsFactory
-                        .create(alertThresholdRepository.find(), event.happenedAt())
-                        .ofDestination(sighted)
+                diversionDetector
+                        .ofDestination(sighted, alertThresholdRepository.find(), event.happenedAt())
                         .ifPresent(finding -> alertRecorder.raise(finding));
             }
             findings(sighted, event.happenedAt())
@@ -96,9 +95,8 @@ class SightingAlertListener implements DomainEventListener {
                 alertDetectionQueries.sightingsOfBatch(sighted.batch()).with(concern);
         return switch (concern) {
             case NONE -> Stream.empty();
-            case OUTSIDE -> diversionsFactory.create(alertThresholdRepository.find(), now).afterCheckOf(lot).stream();
-            case SOLD ->
-                diversionsFactory.create(alertThresholdRepository.find(), now).ofSales(sighted.holder()).stream();
+            case OUTSIDE -> diversionDetector.afterCheckOf(lot, alertThresholdRepository.find(), now).stream();
+            case SOLD -> diversionDetector.ofSales(sighted.holder(), alertThresholdRepository.find(), now).stream();
             case LOST -> resurfacedGoodsDetector.checked().stream();
             case MISSING ->
                 Stream.of(SightingFindingFactory.backedBy(
@@ -137,7 +135,7 @@ class SightingAlertListener implements DomainEventListener {
     private AlertFinding ofEndedPartner(CheckSightingRepository.PartnerLot lot, CheckSightingRepository sightings) {
         AlertFinding.Extent extent = SightingFindingFactory.extent(sightings);
         boolean silent =
-                !arrivalQueriesFactory.silentAmong(List.of(lot.holder())).isEmpty();
+                !deliveryStateQueries.silentAmong(List.of(lot.holder())).isEmpty();
         return SightingFindingFactory.ofLot(
                 AlertKind.ENDED_PARTNER,
                 lot,

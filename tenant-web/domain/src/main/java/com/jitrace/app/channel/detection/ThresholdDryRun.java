@@ -44,8 +44,8 @@ public record ThresholdDryRun(
     /** Reads the stored checks once, in the caller's transaction on the brand's database. */
     static ThresholdDryRun of(
             AlertDetectionQueries alertDetectionQueries,
-            DiversionDetector.Factory diversionsFactory,
-            DiversionDestinationQueries.Factory destinationQueriesFactory,
+            DiversionDetector diversionDetector,
+            DiversionDestinationQueries diversionDestinationQueries,
             ScoreReplayQueries scoreReplayQueries,
             StockQueries stockQueries,
             AlertThresholds thresholds,
@@ -59,7 +59,7 @@ public record ThresholdDryRun(
                 peaks.from(SuspicionLevel.ALERT),
                 peaks.from(SuspicionLevel.AMBER),
                 peaks.from(SuspicionLevel.RED),
-                divertedLots(alertDetectionQueries, diversionsFactory, destinationQueriesFactory, thresholds, today),
+                divertedLots(alertDetectionQueries, diversionDetector, diversionDestinationQueries, thresholds, today),
                 peaks.pointsReachedByAtMost(items / 100),
                 peaks.highest());
     }
@@ -67,30 +67,33 @@ public record ThresholdDryRun(
     /** The lots that show a diversion by themselves, and those with items in a destination that stands out in one of the year's quarters. */
     private static long divertedLots(
             AlertDetectionQueries alertDetectionQueries,
-            DiversionDetector.Factory diversionsFactory,
-            DiversionDestinationQueries.Factory destinationQueriesFactory,
+            DiversionDetector diversionDetector,
+            DiversionDestinationQueries diversionDestinationQueries,
             AlertThresholds thresholds,
             long today) {
-        DiversionDetector present =
-                diversionsFactory.create(thresholds, Duration.ofDays(today).toMillis());
+        long now = Duration.ofDays(today).toMillis();
         Set<CheckSightingRepository.PartnerLot> lots =
                 alertDetectionQueries.sightingsOfLastDays(today, DAYS).with(CheckConcern.OUTSIDE).lots().stream()
-                        .filter(lot -> present.ofLot(lot).isPresent())
+                        .filter(lot ->
+                                diversionDetector.ofLot(lot, thresholds, now).isPresent())
                         .collect(Collectors.toCollection(HashSet::new));
         int itemsMin = DestinationCheckShare.itemsMin(thresholds);
-        DiversionDestinationQueries year = destinationQueriesFactory.create(today - DAYS, today);
-        Set<DiversionDestinationQueries.Route> routes = new HashSet<>(year.routesOfLots(itemsMin));
-        routes.removeIf(route -> present.ofRoute(route).isEmpty());
+        DiversionDestinationQueries.Period year = new DiversionDestinationQueries.Period(today - DAYS, today);
+        Set<DiversionDestinationQueries.Route> routes =
+                new HashSet<>(diversionDestinationQueries.routesOfLots(itemsMin, year));
+        routes.removeIf(
+                route -> diversionDetector.ofRoute(route, thresholds, now).isEmpty());
         long period = AlertFinding.PARTNER_PERIOD.toDays();
         for (long last = today; last > today - DAYS; last -= period) {
-            DiversionDetector then =
-                    diversionsFactory.create(thresholds, Duration.ofDays(last).toMillis());
-            then.destinations().routes(itemsMin).stream()
-                    .filter(route -> then.ofRoute(route).isPresent())
+            long then = Duration.ofDays(last).toMillis();
+            diversionDestinationQueries.routes(itemsMin, DiversionDetector.periodUntil(then)).stream()
+                    .filter(route ->
+                            diversionDetector.ofRoute(route, thresholds, then).isPresent())
                     .forEach(routes::add);
         }
-        routes.forEach(route ->
-                lots.addAll(year.onRoute(year.ofPartner(route.holder()), route).lots()));
+        routes.forEach(route -> lots.addAll(diversionDestinationQueries
+                .onRoute(diversionDestinationQueries.ofPartner(route.holder(), year), route)
+                .lots()));
         return lots.size();
     }
 

@@ -27,7 +27,7 @@ public class ChannelViewService {
     private final CurrentUser user;
     private final Clock clock;
     private final ChannelFilterOptionQueries channelFilterOptionQueries;
-    private final FilteredCheckTotalQueries.Factory channelQueriesFactory;
+    private final FilteredCheckTotalQueries filteredCheckTotalQueries;
     private final ItemCheckRepository itemCheckRepository;
 
     @Inject
@@ -36,54 +36,54 @@ public class ChannelViewService {
             CurrentUser user,
             Clock clock,
             ChannelFilterOptionQueries channelFilterOptionQueries,
-            FilteredCheckTotalQueries.Factory channelQueriesFactory,
+            FilteredCheckTotalQueries filteredCheckTotalQueries,
             ItemCheckRepository itemCheckRepository) {
         this.databases = databases;
         this.user = user;
         this.clock = clock;
         this.channelFilterOptionQueries = channelFilterOptionQueries;
-        this.channelQueriesFactory = channelQueriesFactory;
+        this.filteredCheckTotalQueries = filteredCheckTotalQueries;
         this.itemCheckRepository = itemCheckRepository;
     }
 
     /** The place with the most checks first. */
     public List<PlaceCheckTotal> places(ChannelMapFilter filter) {
-        return read(filter, FilteredCheckTotalQueries::places);
+        return read(filter, filteredCheckTotalQueries::places);
     }
 
-    /** The same for the checks whose city is known. */
+    /** Returns the sums of the checks whose city is known, the city with the most checks first. */
     public List<PlaceCheckTotal> cities(ChannelMapFilter filter) {
-        return read(filter, FilteredCheckTotalQueries::cities);
+        return read(filter, filteredCheckTotalQueries::cities);
     }
 
     /** Like {@link #flows}, with a city at each end where it is known. */
     public List<OutOfTerritoryGoodsFlow> cityFlows(ChannelMapFilter filter) {
-        return read(filter, FilteredCheckTotalQueries::cityFlows);
+        return read(filter, filteredCheckTotalQueries::cityFlows);
     }
 
     /** Between regions, the flow with the most items first. */
     public List<OutOfTerritoryGoodsFlow> flows(ChannelMapFilter filter) {
-        return read(filter, FilteredCheckTotalQueries::flows);
+        return read(filter, filteredCheckTotalQueries::flows);
     }
 
     /** The partners that are suspected of diversion, the one with most cases and loose items outside its territory first. */
     public List<PartnerDiversionRank> partners(ChannelMapFilter filter) {
-        return read(filter, FilteredCheckTotalQueries::partners);
+        return read(filter, filteredCheckTotalQueries::partners);
     }
 
     /** The first so many of {@link #partners}, which takes less time. */
     public List<PartnerDiversionRank> leaders(ChannelMapFilter filter, int rowsMax) {
-        return read(filter, queries -> queries.leaders(rowsMax));
+        return read(filter, selection -> filteredCheckTotalQueries.leaders(selection, rowsMax));
     }
 
     /** Each day of the period, the oldest first. */
     public List<DailyCheckTotals> days(ChannelMapFilter filter) {
-        return read(filter, FilteredCheckTotalQueries::days);
+        return read(filter, filteredCheckTotalQueries::days);
     }
 
     /** An item that was checked at several places counts once. */
     public OutOfTerritoryItems outside(ChannelMapFilter filter) {
-        return read(filter, FilteredCheckTotalQueries::allOutside);
+        return read(filter, filteredCheckTotalQueries::allOutside);
     }
 
     /** The filter's own product and partner come first, so that they are among a long list's choices. */
@@ -98,9 +98,9 @@ public class ChannelViewService {
                                 .toList()));
     }
 
-    private <T> T read(ChannelMapFilter filter, Function<FilteredCheckTotalQueries, T> query) {
+    private <T> T read(ChannelMapFilter filter, Function<FilteredCheckTotalQueries.Selection, T> query) {
         long today = Duration.ofMillis(clock.millis()).toDays();
         return databases.inTransaction(
-                user.required().organisation(), () -> query.apply(channelQueriesFactory.untilToday(filter, today)));
+                user.required().organisation(), () -> query.apply(filteredCheckTotalQueries.untilToday(filter, today)));
     }
 }

@@ -15,7 +15,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
@@ -25,24 +24,34 @@ import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /**
- * The sums for one filter, in the caller's transaction on a brand's database. The statements name their indexes, because the database otherwise
+ * Reads the sums for a filter, in the caller's transaction on a brand's database. The statements name their indexes, because the database otherwise
  * prefers one that fits the grouping and then looks up each row.
- *
- * @param today days since 1970, UTC
- * @param kept the sums that are kept as checks arrive; without them it counts the checks and sightings
  */
-public record FilteredCheckTotalQueries(
-        CityCheckQueries cityCheckQueries,
-        Session session,
-        ChannelMapFilter filter,
-        long today,
-        Optional<ChannelMapTotalQueries> kept) {
+@Dependent
+public class FilteredCheckTotalQueries {
     private static final int TOP_PLACES_MAX = 3;
     private static final String ITEM_COUNTS =
             "COUNT(DISTINCT ref, item_index) AS items, COUNT(DISTINCT ref, IF(guessed, NULL, item_index)) AS named_items";
     private static final String BY_REGION = "item_sighting FORCE INDEX (item_sighting_concern)";
     private static final String BY_CITY = "item_sighting FORCE INDEX (item_sighting_city)";
     private static final String OF_PARTNERS = "item_sighting FORCE INDEX (item_sighting_holder)";
+
+    /**
+     * The checks that a filter selects.
+     *
+     * @param lastDay days since 1970, UTC
+     * @param usesKeptSums whether the sums that are kept as checks arrive are read; otherwise the checks and sightings are counted
+     */
+    public record Selection(ChannelMapFilter filter, long lastDay, boolean usesKeptSums) {
+        /** Selects a period that may have ended. */
+        public static Selection endingOn(ChannelMapFilter filter, long lastDay) {
+            return new Selection(filter, lastDay, false);
+        }
+
+        long firstDay() {
+            return lastDay - filter.days() + 1;
+        }
+    }
 
     /** The items outside a territory, those of them with a named place, how many count when each source has one voice, and when each case has too. */
     private record Voices(long voices, long items, long namedItems, long trips) {
@@ -55,30 +64,44 @@ public record FilteredCheckTotalQueries(
         }
     }
 
-    /** For a period that may have ended. */
-    public FilteredCheckTotalQueries(
-            CityCheckQueries cityCheckQueries, Session session, ChannelMapFilter filter, long lastDay) {
-        this(cityCheckQueries, session, filter, lastDay, Optional.empty());
+    private final ChannelMapTotalQueries channelMapTotalQueries;
+    private final CityCheckQueries cityCheckQueries;
+    private final Session session;
+
+    @Inject
+    FilteredCheckTotalQueries(
+            ChannelMapTotalQueries channelMapTotalQueries, CityCheckQueries cityCheckQueries, Session session) {
+        this.channelMapTotalQueries = channelMapTotalQueries;
+        this.cityCheckQueries = cityCheckQueries;
+        this.session = session;
     }
 
-    /** By region, the one with the most checks first. */
-    public List<PlaceCheckTotal> places() {
-        return sums(checksByRegion(), outside(ChannelMapTotalKind.REGION, BY_REGION, "place"));
+    /** Selects a period that ends today. Sums are kept only for all of the brand's goods and places together. */
+    Selection untilToday(ChannelMapFilter filter, long today) {
+        boolean all = filter.equals(new ChannelMapFilter(filter.days(), "", "", ""));
+        return new Selection(filter, today, all && channelMapTotalQueries.areUsable(today));
     }
 
-    /** The same by city. */
-    public List<PlaceCheckTotal> cities() {
-        Map<String, CheckCounts> checks =
-                new HashMap<>(filter.partner().isEmpty() ? checksByRegion() : checks(CheckSightingRepository.AREA));
-        if (filter.partner().isEmpty()) {
+    /** Returns the sums by region, the one with the most checks first. */
+    public List<PlaceCheckTotal> places(Selection selection) {
+        return sums(checksByRegion(selection), outside(selection, ChannelMapTotalKind.REGION, BY_REGION, "place"));
+    }
+
+    /** Returns the sums by city, the one with the most checks first. */
+    public List<PlaceCheckTotal> cities(Selection selection) {
+        Map<String, CheckCounts> checks = new HashMap<>(
+                selection.filter().partner().isEmpty()
+                        ? checksByRegion(selection)
+                        : checks(selection, CheckSightingRepository.AREA));
+        if (selection.filter().partner().isEmpty()) {
             cityCheckQueries
-                    .byCity(ofFilter())
+                    .byCity(ofFilter(selection))
                     .forEach((city, count) -> checks.put(city, new CheckCounts(count, count, 0)));
         }
         return sums(
                 ofCities(checks, CheckCounts::plus),
                 ofCities(
-                        outside(ChannelMapTotalKind.AREA, BY_CITY, CheckSightingRepository.AREA),
+                        outside(selection, ChannelMapTotalKind.AREA, BY_CITY, CheckSightingRepository.AREA),
                         OutOfTerritoryItems::plus));
     }
 
@@ -104,12 +127,13 @@ public record FilteredCheckTotalQueries(
                 .toList();
     }
 
-    List<DailyCheckTotals> days() {
-        Map<String, OutOfTerritoryItems> outside =
-                kept.map(sums -> items(sums.itemsByDay())).orElseGet(() -> outside(BY_REGION, "epoch_day"));
+    List<DailyCheckTotals> days(Selection selection) {
+        Map<String, OutOfTerritoryItems> outside = selection.usesKeptSums()
+                ? items(channelMapTotalQueries.itemsByDay(selection.firstDay()))
+                : outside(selection, BY_REGION, "epoch_day");
         Map<String, CheckCounts> checks =
-                kept.map(FilteredCheckTotalQueries::checksByDay).orElseGet(() -> checks("epoch_day"));
-        return LongStream.rangeClosed(firstDay(), today)
+                selection.usesKeptSums() ? checksByDay(selection.firstDay()) : checks(selection, "epoch_day");
+        return LongStream.rangeClosed(selection.firstDay(), selection.lastDay())
                 .mapToObj(day -> new DailyCheckTotals(
                         LocalDate.ofEpochDay(day),
                         checks.getOrDefault(Long.toString(day), CheckCounts.NONE),
@@ -117,18 +141,19 @@ public record FilteredCheckTotalQueries(
                 .toList();
     }
 
-    List<OutOfTerritoryGoodsFlow> flows() {
-        return flows(outside(ChannelMapTotalKind.FLOW, BY_REGION, "CONCAT(origin, ' ', place)"));
+    List<OutOfTerritoryGoodsFlow> flows(Selection selection) {
+        return toFlows(outside(selection, ChannelMapTotalKind.FLOW, BY_REGION, "CONCAT(origin, ' ', place)"));
     }
 
-    List<OutOfTerritoryGoodsFlow> cityFlows() {
-        return flows(outside(
+    List<OutOfTerritoryGoodsFlow> cityFlows(Selection selection) {
+        return toFlows(outside(
+                selection,
                 ChannelMapTotalKind.AREA_FLOW,
                 BY_CITY,
                 "CONCAT(" + CheckSightingRepository.ORIGIN_AREA + ", ' ', " + CheckSightingRepository.AREA + ")"));
     }
 
-    private static List<OutOfTerritoryGoodsFlow> flows(Map<String, OutOfTerritoryItems> byEnds) {
+    private static List<OutOfTerritoryGoodsFlow> toFlows(Map<String, OutOfTerritoryItems> byEnds) {
         return mostFirst(byEnds)
                 .map(sum -> {
                     String[] ends = sum.getKey().split(" ", -1);
@@ -138,17 +163,18 @@ public record FilteredCheckTotalQueries(
     }
 
     /** A ranking accuses, so it counts voices, goes by trips, and has only the partners that {@link DivertedItemQueries} suspects. */
-    public List<PartnerDiversionRank> partners() {
-        return ranks(suspects(BY_CITY, ofFilter()), BY_CITY);
+    public List<PartnerDiversionRank> partners(Selection selection) {
+        return ranks(selection, suspects(selection, BY_CITY, ofFilter(selection)), BY_CITY);
     }
 
     /** The first of {@link #partners}. No partner has more trips than items, so those with few items need no counting. */
-    List<PartnerDiversionRank> leaders(int rowsMax) {
-        if (kept.isEmpty()) {
-            return ranks(first(suspects(BY_CITY, ofFilter()), rowsMax), BY_CITY);
+    List<PartnerDiversionRank> leaders(Selection selection, int rowsMax) {
+        if (!selection.usesKeptSums()) {
+            return ranks(selection, first(suspects(selection, BY_CITY, ofFilter(selection)), rowsMax), BY_CITY);
         }
-        List<Map.Entry<String, OutOfTerritoryItems>> byItems =
-                mostFirst(items(kept.get().byName(ChannelMapTotalKind.HOLDER))).toList();
+        List<Map.Entry<String, OutOfTerritoryItems>> byItems = mostFirst(
+                        items(channelMapTotalQueries.byName(ChannelMapTotalKind.HOLDER, selection.firstDay())))
+                .toList();
         Map<String, Voices> leading = new HashMap<>();
         // twice as many each time, because few of many partners may be suspected
         for (int from = 0; from < byItems.size(); from = 2 * from + rowsMax) {
@@ -162,10 +188,12 @@ public record FilteredCheckTotalQueries(
                     .map(Map.Entry::getKey)
                     .toList();
             leading.putAll(suspects(
-                    from > 2 * rowsMax ? BY_CITY : OF_PARTNERS, ofFilter().andIf(true, "holder IN (?)", next)));
+                    selection,
+                    from > 2 * rowsMax ? BY_CITY : OF_PARTNERS,
+                    ofFilter(selection).andIf(true, "holder IN (?)", next)));
             leading = first(leading, rowsMax);
         }
-        return ranks(leading, OF_PARTNERS);
+        return ranks(selection, leading, OF_PARTNERS);
     }
 
     private static Map<String, Voices> first(Map<String, Voices> voices, int rowsMax) {
@@ -175,18 +203,18 @@ public record FilteredCheckTotalQueries(
         return first;
     }
 
-    private Map<String, Voices> suspects(String index, Sql condition) {
-        return voices(index, "holder", condition, DivertedItemQueries.isSuspected(session, firstDay()));
+    private Map<String, Voices> suspects(Selection selection, String index, Sql condition) {
+        return voices(index, "holder", condition, DivertedItemQueries.isSuspected(session, selection.firstDay()));
     }
 
-    private List<PartnerDiversionRank> ranks(Map<String, Voices> voices, String index) {
+    private List<PartnerDiversionRank> ranks(Selection selection, Map<String, Voices> voices, String index) {
         Map<String, Long> placed = Sql.of(
                         "SELECT holder, COUNT(DISTINCT ref, item_index) FROM " + OF_PARTNERS
                                 + " WHERE holder IN (?) AND place <> '' AND concern <> 'SOLD' AND ? GROUP BY holder",
                         voices.keySet(),
-                        ofPeriodAndProduct())
+                        ofPeriodAndProduct(selection))
                 .sums(session);
-        Map<String, Map<String, OutOfTerritoryItems>> areas = areasOf(voices.keySet(), index);
+        Map<String, Map<String, OutOfTerritoryItems>> areas = areasOf(selection, voices.keySet(), index);
         Map<String, Long> alerts = Sql.of("SELECT partner, COUNT(*) FROM alert WHERE closed_as = 0 GROUP BY partner")
                 .sums(session);
         Map<String, String> names = byKey(
@@ -206,12 +234,13 @@ public record FilteredCheckTotalQueries(
     }
 
     /** For each of these partners, its items by the city or region outside its territory. */
-    private Map<String, Map<String, OutOfTerritoryItems>> areasOf(Set<String> partners, String index) {
+    private Map<String, Map<String, OutOfTerritoryItems>> areasOf(
+            Selection selection, Set<String> partners, String index) {
         Map<String, Map<String, OutOfTerritoryItems>> areas = new HashMap<>();
         voices(
                         index,
                         "CONCAT(holder, ' ', " + CheckSightingRepository.AREA + ")",
-                        ofFilter().andIf(true, "holder IN (?)", partners),
+                        ofFilter(selection).andIf(true, "holder IN (?)", partners),
                         Sql.of("TRUE"))
                 .forEach((key, voices) -> {
                     String[] parts = key.split(" ", -1);
@@ -229,53 +258,56 @@ public record FilteredCheckTotalQueries(
                 .toList();
     }
 
-    OutOfTerritoryItems allOutside() {
-        return outside(ChannelMapTotalKind.ALL, BY_REGION, "concern").values().stream()
+    OutOfTerritoryItems allOutside(Selection selection) {
+        return outside(selection, ChannelMapTotalKind.ALL, BY_REGION, "concern").values().stream()
                 .findFirst()
                 .orElse(OutOfTerritoryItems.NONE);
     }
 
     /** The sums by day know no partner. A partner's checks are its sightings: one for each unsold item and place. */
-    private Map<String, CheckCounts> checks(String key) {
-        Sql query = filter.partner().isEmpty()
+    private Map<String, CheckCounts> checks(Selection selection, String key) {
+        Sql query = selection.filter().partner().isEmpty()
                 ? Sql.of(
                         "SELECT " + key
                                 + " AS group_key, SUM(checks) AS all_checks, SUM(IF(place = '', 0, checks - guessed)) AS named_checks, SUM(guessed) AS guessed_checks"
                                 + " FROM check_day IGNORE INDEX (check_day_place) WHERE checks > 0 AND ? GROUP BY 1",
-                        ofFilter())
+                        ofFilter(selection))
                 : Sql.of(
                         "SELECT " + key
                                 + " AS group_key, COUNT(*) AS all_checks, SUM(1 - guessed) AS named_checks, SUM(guessed) AS guessed_checks FROM "
                                 + OF_PARTNERS + " WHERE place <> '' AND concern <> 'SOLD' AND ? GROUP BY 1",
-                        ofFilter());
+                        ofFilter(selection));
         return byKey(
                 query,
                 row -> new CheckCounts(
                         row.getLong("all_checks"), row.getLong("named_checks"), row.getLong("guessed_checks")));
     }
 
-    private Map<String, CheckCounts> checksByRegion() {
-        if (kept.isEmpty()) {
-            return checks("place");
+    private Map<String, CheckCounts> checksByRegion(Selection selection) {
+        if (!selection.usesKeptSums()) {
+            return checks(selection, "place");
         }
         Map<String, CheckCounts> checks = new HashMap<>();
-        kept.get()
-                .byName(ChannelMapTotalKind.CHECKS)
+        channelMapTotalQueries
+                .byName(ChannelMapTotalKind.CHECKS, selection.firstDay())
                 .forEach((place, sum) -> checks.put(
                         place, new CheckCounts(sum.all(), place.isEmpty() ? 0 : sum.named(), sum.all() - sum.named())));
         return checks;
     }
 
-    private static Map<String, CheckCounts> checksByDay(ChannelMapTotalQueries sums) {
-        return sums.checksByDay().stream()
+    private Map<String, CheckCounts> checksByDay(long firstDay) {
+        return channelMapTotalQueries.checksByDay(firstDay).stream()
                 .collect(Collectors.toMap(
                         day -> Long.toString(day.epochDay()),
                         day -> new CheckCounts(
                                 day.checks(), day.notGuessed() - day.withoutPlace(), day.checks() - day.notGuessed())));
     }
 
-    private Map<String, OutOfTerritoryItems> outside(ChannelMapTotalKind kind, String index, String key) {
-        return kept.map(sums -> items(sums.byName(kind))).orElseGet(() -> outside(index, key));
+    private Map<String, OutOfTerritoryItems> outside(
+            Selection selection, ChannelMapTotalKind kind, String index, String key) {
+        return selection.usesKeptSums()
+                ? items(channelMapTotalQueries.byName(kind, selection.firstDay()))
+                : outside(selection, index, key);
     }
 
     private static Map<String, OutOfTerritoryItems> items(Map<String, ChannelMapTotalQueries.Sum> sums) {
@@ -287,13 +319,13 @@ public record FilteredCheckTotalQueries(
                                 sum.getValue().all() - sum.getValue().named())));
     }
 
-    private Map<String, OutOfTerritoryItems> outside(String index, String key) {
+    private Map<String, OutOfTerritoryItems> outside(Selection selection, String index, String key) {
         return byKey(
                 Sql.of(
                         "SELECT " + key + " AS group_key, " + ITEM_COUNTS + " FROM " + index
                                 + " WHERE concern = ? AND ? GROUP BY 1",
                         CheckConcern.OUTSIDE.name(),
-                        ofFilter()),
+                        ofFilter(selection)),
                 row -> new OutOfTerritoryItems(
                         row.getLong("items"), row.getLong("items") - row.getLong("named_items")));
     }
@@ -322,19 +354,24 @@ public record FilteredCheckTotalQueries(
                         .thenComparing(Map.Entry::getKey));
     }
 
-    private Sql ofFilter() {
-        return ofPeriodAndProduct()
-                .andIf(!filter.partner().isEmpty(), "holder = ?", Sql.ascii(filter.partner()))
-                .andIf(!filter.place().isEmpty(), "? IN (place, LEFT(place, 2))", Sql.ascii(filter.place()));
+    private static Sql ofFilter(Selection selection) {
+        return ofPeriodAndProduct(selection)
+                .andIf(
+                        !selection.filter().partner().isEmpty(),
+                        "holder = ?",
+                        Sql.ascii(selection.filter().partner()))
+                .andIf(
+                        !selection.filter().place().isEmpty(),
+                        "? IN (place, LEFT(place, 2))",
+                        Sql.ascii(selection.filter().place()));
     }
 
-    private Sql ofPeriodAndProduct() {
-        return Sql.of("epoch_day BETWEEN ? AND ?", firstDay(), today)
-                .andIf(!filter.product().isEmpty(), "product_id = ?", Sql.ascii(filter.product()));
-    }
-
-    private long firstDay() {
-        return today - filter.days() + 1;
+    private static Sql ofPeriodAndProduct(Selection selection) {
+        return Sql.of("epoch_day BETWEEN ? AND ?", selection.firstDay(), selection.lastDay())
+                .andIf(
+                        !selection.filter().product().isEmpty(),
+                        "product_id = ?",
+                        Sql.ascii(selection.filter().product()));
     }
 
     private <T> Map<String, T> byKey(Sql query, Sql.RowReader<T> value) {
@@ -347,38 +384,5 @@ public record FilteredCheckTotalQueries(
                 .sorted(Comparator.comparingLong((Map.Entry<String, OutOfTerritoryItems> sum) ->
                                 -sum.getValue().items())
                         .thenComparing(Map.Entry::getKey));
-    }
-
-    /** Holds what each {@link FilteredCheckTotalQueries} needs, so that its callers do not. */
-    @Dependent
-    public static class Factory {
-        private final ChannelMapTotalQueries.Factory channelSumQueriesFactory;
-        private final CityCheckQueries cityCheckQueries;
-        private final Session session;
-
-        @Inject
-        Factory(
-                ChannelMapTotalQueries.Factory channelSumQueriesFactory,
-                CityCheckQueries cityCheckQueries,
-                Session session) {
-            this.channelSumQueriesFactory = channelSumQueriesFactory;
-            this.cityCheckQueries = cityCheckQueries;
-            this.session = session;
-        }
-
-        public FilteredCheckTotalQueries create(ChannelMapFilter filter, long lastDay) {
-            return new FilteredCheckTotalQueries(cityCheckQueries, session, filter, lastDay);
-        }
-
-        /** Sums are kept for all of the brand's goods and places. */
-        FilteredCheckTotalQueries untilToday(ChannelMapFilter filter, long today) {
-            boolean all = filter.equals(new ChannelMapFilter(filter.days(), "", "", ""));
-            return new FilteredCheckTotalQueries(
-                    cityCheckQueries,
-                    session,
-                    filter,
-                    today,
-                    all ? channelSumQueriesFactory.ifUsable(today - filter.days() + 1, today) : Optional.empty());
-        }
     }
 }

@@ -36,7 +36,7 @@ public class FirstOwnerClaimService {
     private final EventPublisher eventPublisher;
     private final OwnerClaimRightRepository ownerClaimRightRepository;
     private final CheckHistoryRepository checkHistoryRepository;
-    private final DeliveryStateQueries.Factory arrivalQueriesFactory;
+    private final DeliveryStateQueries deliveryStateQueries;
 
     @Inject
     FirstOwnerClaimService(
@@ -46,14 +46,14 @@ public class FirstOwnerClaimService {
             EventPublisher eventPublisher,
             OwnerClaimRightRepository ownerClaimRightRepository,
             CheckHistoryRepository checkHistoryRepository,
-            DeliveryStateQueries.Factory arrivalQueriesFactory) {
+            DeliveryStateQueries deliveryStateQueries) {
         this.ownerActSubmitter = ownerActSubmitter;
         this.codes = codes;
         this.commitmentFactory = commitmentFactory;
         this.eventPublisher = eventPublisher;
         this.ownerClaimRightRepository = ownerClaimRightRepository;
         this.checkHistoryRepository = checkHistoryRepository;
-        this.arrivalQueriesFactory = arrivalQueriesFactory;
+        this.deliveryStateQueries = deliveryStateQueries;
     }
 
     /** Why no claim of this item can succeed. A recall is no reason: the owner is the one whom it must reach. */
@@ -160,7 +160,7 @@ public class FirstOwnerClaimService {
     /** A brand without markets, or a partner that records nothing, may have sent the item anywhere. Distance then only alerts the brand. */
     private boolean isPlaceKnown(ItemExpectedLocation way) {
         return !way.territory().isEmpty()
-                && arrivalQueriesFactory.silentAmong(List.of(way.holder())).isEmpty();
+                && deliveryStateQueries.silentAmong(List.of(way.holder())).isEmpty();
     }
 
     /** Alerts the brand if this is the hidden code of an item that it has not released. */

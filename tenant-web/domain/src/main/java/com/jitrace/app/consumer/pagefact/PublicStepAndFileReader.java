@@ -20,16 +20,16 @@ public class PublicStepAndFileReader {
     /** Of one kind, the newest. */
     static final int FILES_MAX = 6;
 
-    private final RecordedStepReader.Factory recordedStepQueriesFactory;
+    private final RecordedStepReader recordedStepReader;
     private final MediaFileQueries mediaFileQueries;
     private final ItemAttachedFileReader itemAttachedFileReader;
 
     @Inject
     PublicStepAndFileReader(
-            RecordedStepReader.Factory recordedStepQueriesFactory,
+            RecordedStepReader recordedStepReader,
             MediaFileQueries mediaFileQueries,
             ItemAttachedFileReader itemAttachedFileReader) {
-        this.recordedStepQueriesFactory = recordedStepQueriesFactory;
+        this.recordedStepReader = recordedStepReader;
         this.mediaFileQueries = mediaFileQueries;
         this.itemAttachedFileReader = itemAttachedFileReader;
     }
@@ -40,7 +40,7 @@ public class PublicStepAndFileReader {
         if (listed.isEmpty()) {
             return List.of();
         }
-        RecordedStepReader steps = recordedStepQueriesFactory.create(ref, index);
+        RecordedStepReader.RecordedSteps steps = recordedStepReader.read(ref, index);
         List<FileAttachment> attachments = listed.stream().anyMatch(fact -> fact.scope() == Fact.Scope.FILE)
                 ? itemAttachedFileReader.provable(ref, index, steps.lot())
                 : List.of();

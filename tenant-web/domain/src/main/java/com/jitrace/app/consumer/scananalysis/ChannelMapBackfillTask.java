@@ -13,22 +13,22 @@ class ChannelMapBackfillTask implements ScheduledTask {
     private static final int PORTIONS_PER_RUN_MAX = 200;
 
     private final Databases databases;
-    private final ChannelMapTotalQueries.Factory channelSumQueriesFactory;
+    private final ChannelMapTotalQueries channelMapTotalQueries;
     private final ChannelMapTotalsRepository.Factory channelSumRepositoryFactory;
 
     @Inject
     ChannelMapBackfillTask(
             Databases databases,
-            ChannelMapTotalQueries.Factory channelSumQueriesFactory,
+            ChannelMapTotalQueries channelMapTotalQueries,
             ChannelMapTotalsRepository.Factory channelSumRepositoryFactory) {
         this.databases = databases;
-        this.channelSumQueriesFactory = channelSumQueriesFactory;
+        this.channelMapTotalQueries = channelMapTotalQueries;
         this.channelSumRepositoryFactory = channelSumRepositoryFactory;
     }
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        return channelSumQueriesFactory.untilComplete();
+        return channelMapTotalQueries.untilComplete();
     }
 
     @Override

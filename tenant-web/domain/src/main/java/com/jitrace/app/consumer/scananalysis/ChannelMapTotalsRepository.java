@@ -41,14 +41,14 @@ final class ChannelMapTotalsRepository {
 
     private final Progress progress;
     private final Session session;
-    private final ChannelMapTotalQueries.Factory channelSumQueriesFactory;
+    private final ChannelMapTotalQueries channelMapTotalQueries;
     private final ChannelMapTotalChanges changes = new ChannelMapTotalChanges();
     private final Set<CheckHistoryRepository.Item> changingItems = new LinkedHashSet<>();
     private boolean checksChanged;
 
     /** Takes the lock. */
-    ChannelMapTotalsRepository(ChannelMapTotalQueries.Factory channelSumQueriesFactory, Session session) {
-        this.channelSumQueriesFactory = channelSumQueriesFactory;
+    ChannelMapTotalsRepository(ChannelMapTotalQueries channelMapTotalQueries, Session session) {
+        this.channelMapTotalQueries = channelMapTotalQueries;
         this.session = session;
         this.progress = Sql.of("SELECT * FROM channel_sum_progress WHERE id = 1 FOR UPDATE")
                 .first(session, Progress.class)
@@ -132,7 +132,7 @@ final class ChannelMapTotalsRepository {
     }
 
     private boolean addNextPortion() {
-        long version = channelSumQueriesFactory.checksVersion();
+        long version = channelMapTotalQueries.checksVersion();
         if (version != progress.checksVersion()) {
             advance(Sql.of(
                     "stage = ?, last_day = -1, last_ref = '', last_item = -1, checks_version = ?",
@@ -203,17 +203,17 @@ final class ChannelMapTotalsRepository {
     /** Holds what each {@link ChannelMapTotalsRepository} needs, so that its callers do not. */
     @Dependent
     static class Factory {
-        private final ChannelMapTotalQueries.Factory channelSumQueriesFactory;
+        private final ChannelMapTotalQueries channelMapTotalQueries;
         private final Session session;
 
         @Inject
-        Factory(ChannelMapTotalQueries.Factory channelSumQueriesFactory, Session session) {
-            this.channelSumQueriesFactory = channelSumQueriesFactory;
+        Factory(ChannelMapTotalQueries channelMapTotalQueries, Session session) {
+            this.channelMapTotalQueries = channelMapTotalQueries;
             this.session = session;
         }
 
         ChannelMapTotalsRepository create() {
-            return new ChannelMapTotalsRepository(channelSumQueriesFactory, session);
+            return new ChannelMapTotalsRepository(channelMapTotalQueries, session);
         }
 
         /** Deletes some of the sums that begin before this day. */
@@ -231,7 +231,7 @@ final class ChannelMapTotalsRepository {
 
         /** Does the next portion, as the only work of its transaction; returns whether the sums were complete. */
         boolean addPortion() {
-            return new ChannelMapTotalsRepository(channelSumQueriesFactory, session).addNextPortion();
+            return new ChannelMapTotalsRepository(channelMapTotalQueries, session).addNextPortion();
         }
     }
 }

@@ -12,17 +12,27 @@ import org.hibernate.Session;
 /**
  * Reads to which destinations of their own country partners' goods went, in the caller's transaction on the brand's database. A destination is a city
  * in the partner's region, another county of its city, or another region as a whole. Guessed places have none.
- *
- * @param firstDay with {@code lastDay}, the period in which a partner's lots are added up; days since 1970, UTC
  */
-public record DiversionDestinationQueries(
-        CheckSightingRepository.Factory sightingRepositoryFactory, Session session, long firstDay, long lastDay) {
+@Dependent
+public class DiversionDestinationQueries {
 
     private static final String DESTINATION = "IF(place = origin AND division <> '', division, place)";
     private static final String NAMED = "concern IN ('NONE', 'OUTSIDE') AND NOT guessed";
     private static final String OUTSIDE_AT_HOME = "concern = 'OUTSIDE' AND NOT guessed AND NOT abroad";
 
     public record Route(String holder, String destination) {}
+
+    /** The days in which a partner's lots are added up, counted since 1970 in UTC. */
+    public record Period(long firstDay, long lastDay) {}
+
+    private final CheckSightingRepository.Factory sightingRepositoryFactory;
+    private final Session session;
+
+    @Inject
+    DiversionDestinationQueries(CheckSightingRepository.Factory sightingRepositoryFactory, Session session) {
+        this.sightingRepositoryFactory = sightingRepositoryFactory;
+        this.session = session;
+    }
 
     /** The condition for the sightings in these destinations. */
     public static Sql in(Collection<String> destinations) {
@@ -33,14 +43,14 @@ public record DiversionDestinationQueries(
         return routes(CheckSightingRepository.rowOf(sighted), "", 1).stream().findFirst();
     }
 
-    /** Those that so many items took in the period. */
-    public List<Route> routes(int itemsMin) {
-        return routes(inPeriod(), "", itemsMin);
+    /** Returns the routes that so many items took in the period. */
+    public List<Route> routes(int itemsMin, Period period) {
+        return routes(inPeriod(period), "", itemsMin);
     }
 
-    /** Those that so many items of one lot took in the period. */
-    public List<Route> routesOfLots(int itemsMin) {
-        return routes(inPeriod(), ", " + CheckSightingRepository.LOT, itemsMin);
+    /** Returns the routes that so many items of one lot took in the period. */
+    public List<Route> routesOfLots(int itemsMin, Period period) {
+        return routes(inPeriod(period), ", " + CheckSightingRepository.LOT, itemsMin);
     }
 
     private List<Route> routes(Sql condition, String furtherGroups, int itemsMin) {
@@ -65,11 +75,11 @@ public record DiversionDestinationQueries(
     }
 
     /** The partner's unsold items that were checked with a place in the period. */
-    public CheckSightingRepository ofPartner(String party) {
-        return sightingRepositoryFactory.create(Sql.of("holder = ? AND ? AND " + NAMED, party, inPeriod()));
+    public CheckSightingRepository ofPartner(String party, Period period) {
+        return sightingRepositoryFactory.create(Sql.of("holder = ? AND ? AND " + NAMED, party, inPeriod(period)));
     }
 
-    /** The same for a lot, at any time. */
+    /** The lot's unsold items that were checked with a place at any time. */
     public CheckSightingRepository ofLot(CheckSightingRepository.PartnerLot lot) {
         return sightingRepositoryFactory.create(lot.condition()).and(NAMED);
     }
@@ -78,7 +88,7 @@ public record DiversionDestinationQueries(
         return some.and("?", in(List.of(route.destination())));
     }
 
-    /** Those that could have been seen on the route. For a county, a consumer who chose none is neither inside nor outside. */
+    /** The sightings that could have been seen on the route. For a county, a consumer who chose none is neither inside nor outside. */
     public CheckSightingRepository comparableWith(CheckSightingRepository some, Route route) {
         return AdministrativeDivisions.isCounty(route.destination()) ? some.and("NOT county_unknown") : some;
     }
@@ -92,8 +102,8 @@ public record DiversionDestinationQueries(
     }
 
     /** The share of the destination among the goods of a region's other partners. For a city, those are the partners of its other cities. */
-    public DestinationCheckShare ofOthers(String region, Route route) {
-        Sql others = Sql.of("origin = ? AND ? AND holder <> ? AND " + NAMED, region, inPeriod(), route.holder())
+    public DestinationCheckShare ofOthers(String region, Route route, Period period) {
+        Sql others = Sql.of("origin = ? AND ? AND holder <> ? AND " + NAMED, region, inPeriod(period), route.holder())
                 .andIf(
                         AdministrativeDivisions.known(route.destination()),
                         "origin_division NOT IN ('', ?)",
@@ -108,24 +118,7 @@ public record DiversionDestinationQueries(
                 .getFirst();
     }
 
-    private Sql inPeriod() {
-        return Sql.of("epoch_day BETWEEN ? AND ?", firstDay, lastDay);
-    }
-
-    /** Holds what each {@link DiversionDestinationQueries} needs, so that its callers do not. */
-    @Dependent
-    public static class Factory {
-        private final CheckSightingRepository.Factory sightingRepositoryFactory;
-        private final Session session;
-
-        @Inject
-        Factory(CheckSightingRepository.Factory sightingRepositoryFactory, Session session) {
-            this.sightingRepositoryFactory = sightingRepositoryFactory;
-            this.session = session;
-        }
-
-        public DiversionDestinationQueries create(long firstDay, long lastDay) {
-            return new DiversionDestinationQueries(sightingRepositoryFactory, session, firstDay, lastDay);
-        }
+    private static Sql inPeriod(Period period) {
+        return Sql.of("epoch_day BETWEEN ? AND ?", period.firstDay(), period.lastDay());
     }
 }

@@ -17,16 +17,11 @@ import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /**
- * Conditions on the sums of goods. A partner is silent until it first records goods, or while its brand says so. Shipments to it are never late,
+ * Says which goods count as delivered. A partner is silent until it first records goods, or while its brand says so. Shipments to it are never late,
  * and count as delivered once they are due.
- *
- * @param table the name of the sums in the caller's query
- * @param now milliseconds since 1970
- * @param silent the ids of the silent partners, for {@code IN (?)}
- * @param confirmed the same for the receivers of deliveries that the brand has confirmed
  */
-public record DeliveryStateQueries(
-        StockQueries stockQueries, Session session, String table, long now, Sql silent, Sql confirmed) {
+@Dependent
+public class DeliveryStateQueries {
     /** The one table that {@linkplain #prepared prepared} conditions read. */
     public static final String CONFIRMATIONS = "delivery_confirmation";
 
@@ -36,48 +31,76 @@ public record DeliveryStateQueries(
 
     private record Territory(String toParty, String regions) {}
 
-    public DeliveryStateQueries(StockQueries stockQueries, Session session, String table, long now) {
-        this(stockQueries, session, table, now, SILENT, CONFIRMED);
+    /**
+     * Conditions on the sums of goods.
+     *
+     * @param table the name of the sums in the caller's query
+     * @param now milliseconds since 1970
+     * @param silent the ids of the silent partners, for {@code IN (?)}
+     * @param confirmed the ids of the receivers whose deliveries the brand has confirmed
+     */
+    public record Conditions(String table, long now, Sql silent, Sql confirmed) {
+        /** A confirmation ends when more items join its row, because it says nothing about those. */
+        public Sql isDelivered() {
+            return Sql.of("""
+                (@.addressee <> '' AND (@.due <= ? AND @.addressee IN (?) OR @.addressee IN (?) AND EXISTS (SELECT 1 FROM delivery_confirmation c
+                  WHERE c.addressee = @.addressee AND c.ref = @.ref AND c.custodian = @.custodian AND c.place = @.place
+                  AND c.items >= @.items AND c.confirmed_at >= @.since)))""".replace("@", table), now, silent, confirmed);
+        }
+
+        public Sql isOnTheWay() {
+            return Sql.of("(" + table + ".addressee <> '' AND NOT ?)", isDelivered());
+        }
+
+        public Sql isLate() {
+            return Sql.of("(" + table + ".due BETWEEN 1 AND ? AND NOT ?)", now, isDelivered());
+        }
     }
 
-    /** The same with the partners read beforehand, which is faster in a query over all goods. Its conditions stay equal until more goods are due. */
-    public DeliveryStateQueries prepared() {
-        return new DeliveryStateQueries(
-                stockQueries,
-                session,
+    private final StockQueries stockQueries;
+    private final Session session;
+
+    @Inject
+    DeliveryStateQueries(StockQueries stockQueries, Session session) {
+        this.stockQueries = stockQueries;
+        this.session = session;
+    }
+
+    /** Returns conditions that look the partners up in the caller's query. It reads nothing itself. */
+    public static Conditions conditions(String table, long now) {
+        return new Conditions(table, now, SILENT, CONFIRMED);
+    }
+
+    /** Reads the partners beforehand, which is faster for a query over all goods. The conditions stay equal until more goods are due. */
+    public Conditions prepared(String table, long now) {
+        return new Conditions(
                 table,
                 stockQueries.lastDue(now),
-                ids(session, Sql.of("? AND p.party_id IN (?)", silent, StockQueries.addressees())),
-                ids(session, confirmed));
+                ids(Sql.of("? AND p.party_id IN (?)", SILENT, StockQueries.addressees())),
+                ids(CONFIRMED));
+    }
+
+    /** Returns those of these parties that are silent, without reading all partners, of which a brand may have thousands. */
+    public Set<String> silentAmong(Collection<String> parties) {
+        return Set.copyOf(Sql.of("? AND p.party_id IN (?)", SILENT, parties).texts(session));
+    }
+
+    /** The only region or country of each partner's territory; "" if it has several countries. */
+    public Map<String, String> destinations() {
+        return destinations(StockQueries.territories());
     }
 
     /** An empty list would become NULL, and so would its negation. */
-    private static Sql ids(Session session, Sql query) {
+    private Sql ids(Sql query) {
         List<String> ids = query.texts(session);
         return Sql.of("?", ids.isEmpty() ? List.of("") : ids);
     }
 
-    /** A confirmation ends when more items join its row, because it says nothing about those. */
-    public Sql isDelivered() {
-        return Sql.of("""
-                (@.addressee <> '' AND (@.due <= ? AND @.addressee IN (?) OR @.addressee IN (?) AND EXISTS (SELECT 1 FROM delivery_confirmation c
-                  WHERE c.addressee = @.addressee AND c.ref = @.ref AND c.custodian = @.custodian AND c.place = @.place
-                  AND c.items >= @.items AND c.confirmed_at >= @.since)))""".replace("@", table), now, silent, confirmed);
-    }
-
-    public Sql isOnTheWay() {
-        return Sql.of("(" + table + ".addressee <> '' AND NOT ?)", isDelivered());
-    }
-
-    public Sql isLate() {
-        return Sql.of("(" + table + ".due BETWEEN 1 AND ? AND NOT ?)", now, isDelivered());
-    }
-
     /** Where the goods count: delivered ones in their receiver's only region or country, or nowhere if it has several countries. */
-    public Sql place() {
+    public Sql place(Conditions conditions) {
+        String table = conditions.table();
 
         Map<String, List<String>> receivers = destinations(
-                        session,
                         Sql.of("? WHERE to_party IN (?)", StockQueries.territories(), StockQueries.addressees()))
                 .entrySet()
                 .stream()
@@ -90,11 +113,11 @@ public record DeliveryStateQueries(
                 destinations.add(Sql.of("WHEN " + table + ".addressee IN (?) THEN ?", parties, place)));
         return Sql.of(
                 "IF(?, CONVERT(CASE ? ELSE '' END USING ascii), " + table + ".place)",
-                isDelivered(),
+                conditions.isDelivered(),
                 Sql.joined(" ", destinations));
     }
 
-    private static Map<String, String> destinations(Session session, Sql territories) {
+    private Map<String, String> destinations(Sql territories) {
         return territories.list(session, Territory.class).stream()
                 .collect(Collectors.groupingBy(
                         Territory::toParty,
@@ -109,32 +132,5 @@ public record DeliveryStateQueries(
                         !outer.equals("*") && areas.stream().allMatch(inner -> AreaHierarchy.contains(outer, inner)))
                 .findFirst()
                 .orElse("");
-    }
-
-    /** Holds what each {@link DeliveryStateQueries} needs, so that its callers do not. */
-    @Dependent
-    public static class Factory {
-        private final StockQueries stockQueries;
-        private final Session session;
-
-        @Inject
-        Factory(StockQueries stockQueries, Session session) {
-            this.stockQueries = stockQueries;
-            this.session = session;
-        }
-
-        public DeliveryStateQueries create(String table, long now) {
-            return new DeliveryStateQueries(stockQueries, session, table, now);
-        }
-
-        /** The same without reading all partners, of which a brand may have thousands. */
-        public Set<String> silentAmong(Collection<String> parties) {
-            return Set.copyOf(Sql.of("? AND p.party_id IN (?)", SILENT, parties).texts(session));
-        }
-
-        /** The only region or country of each partner's territory; "" if it has several countries. */
-        public Map<String, String> destinations() {
-            return DeliveryStateQueries.destinations(session, StockQueries.territories());
-        }
     }
 }

@@ -17,21 +17,19 @@ import org.hibernate.Session;
 public class PartnerGoodsQueries {
     private final Session session;
     private final UnitLabelRepository unitLabelRepository;
-    private final DeliveryStateQueries.Factory arrivalQueriesFactory;
+    private final DeliveryStateQueries deliveryStateQueries;
 
     @Inject
     PartnerGoodsQueries(
-            Session session,
-            UnitLabelRepository unitLabelRepository,
-            DeliveryStateQueries.Factory arrivalQueriesFactory) {
+            Session session, UnitLabelRepository unitLabelRepository, DeliveryStateQueries deliveryStateQueries) {
         this.session = session;
         this.unitLabelRepository = unitLabelRepository;
-        this.arrivalQueriesFactory = arrivalQueriesFactory;
+        this.deliveryStateQueries = deliveryStateQueries;
     }
 
     /** Those of these parties that record nothing, also if a restore has lost their rows in the directory. */
     public Set<String> silentAmong(Collection<String> parties) {
-        Set<String> silent = new HashSet<>(arrivalQueriesFactory.silentAmong(parties));
+        Set<String> silent = new HashSet<>(deliveryStateQueries.silentAmong(parties));
         if (!silent.containsAll(parties)) {
             silent.addAll(Sql.of(
                             "SELECT a.addressee FROM (?) a WHERE a.addressee IN (?) AND NOT ?",

@@ -102,7 +102,7 @@ public class PartnerTreeService {
     private final PartnerLookup partnerLookup;
     private final ReadModelQueries readModelQueries;
     private final PartnershipService partnershipService;
-    private final DeliveryStateQueries.Factory arrivalQueriesFactory;
+    private final DeliveryStateQueries deliveryStateQueries;
     private final TerritoryQueries territoryQueries;
     private final PartnerStatisticsQueries partnerStatisticsQueries;
     private final PartnershipRepository partnershipRepository;
@@ -116,7 +116,7 @@ public class PartnerTreeService {
             PartnerLookup partnerLookup,
             ReadModelQueries readModelQueries,
             PartnershipService partnershipService,
-            DeliveryStateQueries.Factory arrivalQueriesFactory,
+            DeliveryStateQueries deliveryStateQueries,
             TerritoryQueries territoryQueries,
             PartnerStatisticsQueries partnerStatisticsQueries,
             PartnershipRepository partnershipRepository,
@@ -127,7 +127,7 @@ public class PartnerTreeService {
         this.organisationDirectory = organisationDirectory;
         this.partnerLookup = partnerLookup;
         this.readModelQueries = readModelQueries;
-        this.arrivalQueriesFactory = arrivalQueriesFactory;
+        this.deliveryStateQueries = deliveryStateQueries;
         this.territoryQueries = territoryQueries;
         this.partnerStatisticsQueries = partnerStatisticsQueries;
         this.partnershipRepository = partnershipRepository;
@@ -311,7 +311,7 @@ public class PartnerTreeService {
 
     private Function<String, Receipts> receipts(List<String> parties) {
         Set<String> calledSilent = partnershipRepository.calledSilentAmong(parties);
-        Set<String> silent = arrivalQueriesFactory.silentAmong(parties);
+        Set<String> silent = deliveryStateQueries.silentAmong(parties);
         return party -> calledSilent.contains(party)
                 ? Receipts.NOT_EXPECTED
                 : silent.contains(party) ? Receipts.NONE_SO_FAR : Receipts.RECORDED;

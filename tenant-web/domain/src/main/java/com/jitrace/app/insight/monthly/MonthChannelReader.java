@@ -23,29 +23,42 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Reads a month's figures by region, city and suspected partner, in the caller's transaction on the brand's database. */
-record MonthChannelReader(
-        FilteredCheckTotalQueries.Factory channelQueriesFactory,
-        MonthlyCheckQueries scanAnalysisQueries,
-        OpenedItemRepository openedItemRepository,
-        YearMonth month,
-        ZoneId zone) {
+@Dependent
+class MonthChannelReader {
 
     /** By the code of the place, and by party. */
     record ChannelSums(
             Map<String, PlaceScans> regions, Map<String, PlaceScans> cities, Map<String, Diversion> diversions) {}
 
+    private final FilteredCheckTotalQueries filteredCheckTotalQueries;
+    private final MonthlyCheckQueries monthlyCheckQueries;
+    private final OpenedItemRepository openedItemRepository;
+
+    @Inject
+    MonthChannelReader(
+            FilteredCheckTotalQueries filteredCheckTotalQueries,
+            MonthlyCheckQueries monthlyCheckQueries,
+            OpenedItemRepository openedItemRepository) {
+        this.filteredCheckTotalQueries = filteredCheckTotalQueries;
+        this.monthlyCheckQueries = monthlyCheckQueries;
+        this.openedItemRepository = openedItemRepository;
+    }
+
     /** @param partners their figures in the book, whose count of diverted items the report has everywhere */
-    ChannelSums sums(Map<String, MonthlyReport.PartnerTrade> partners, Language language) {
-        FilteredCheckTotalQueries channels = channelQueriesFactory.create(
+    ChannelSums sums(
+            YearMonth month, ZoneId zone, Map<String, MonthlyReport.PartnerTrade> partners, Language language) {
+        FilteredCheckTotalQueries.Selection selection = FilteredCheckTotalQueries.Selection.endingOn(
                 new ChannelMapFilter(month.lengthOfMonth(), "", "", ""),
                 month.atEndOfMonth().toEpochDay());
-        Map<String, PlaceScans> regions = sums(scanAnalysisQueries.byRegion(month), channels.places());
+        Map<String, PlaceScans> regions =
+                sums(monthlyCheckQueries.byRegion(month), filteredCheckTotalQueries.places(selection));
         Map<String, Long> opened = openedItemRepository.countsByArea(
                 MonthlyReportReader.start(month, zone), MonthlyReportReader.start(month.plusMonths(1), zone));
         opened.forEach((area, items) ->
                 regions.merge(AreaHierarchy.region(area), PlaceScans.ofOpened(items), PlaceScans::plus));
         regions.keySet().removeIf(place -> !Regions.known(place));
-        Map<String, PlaceScans> cities = sums(scanAnalysisQueries.byCity(month), channels.cities());
+        Map<String, PlaceScans> cities =
+                sums(monthlyCheckQueries.byCity(month), filteredCheckTotalQueries.cities(selection));
         opened.keySet().stream()
                 .filter(AdministrativeDivisions::known)
                 .forEach(city ->
@@ -56,7 +69,7 @@ record MonthChannelReader(
         return new ChannelSums(
                 regions,
                 cities,
-                channels.partners().stream()
+                filteredCheckTotalQueries.partners(selection).stream()
                         .collect(Collectors.toMap(
                                 PartnerDiversionRank::party,
                                 rank -> diversion(
@@ -82,28 +95,5 @@ record MonthChannelReader(
                 rank.topAreas().stream()
                         .map(area -> Regions.name(area, language))
                         .toList());
-    }
-
-    /** Holds what each {@link MonthChannelReader} needs, so that its callers do not. */
-    @Dependent
-    static class Factory {
-        private final FilteredCheckTotalQueries.Factory channelQueriesFactory;
-        private final MonthlyCheckQueries monthlyCheckQueries;
-        private final OpenedItemRepository openedItemRepository;
-
-        @Inject
-        Factory(
-                FilteredCheckTotalQueries.Factory channelQueriesFactory,
-                MonthlyCheckQueries monthlyCheckQueries,
-                OpenedItemRepository openedItemRepository) {
-            this.channelQueriesFactory = channelQueriesFactory;
-            this.monthlyCheckQueries = monthlyCheckQueries;
-            this.openedItemRepository = openedItemRepository;
-        }
-
-        MonthChannelReader create(YearMonth month, ZoneId zone) {
-            return new MonthChannelReader(
-                    channelQueriesFactory, monthlyCheckQueries, openedItemRepository, month, zone);
-        }
     }
 }

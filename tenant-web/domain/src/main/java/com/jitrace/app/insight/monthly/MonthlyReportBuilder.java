@@ -49,7 +49,7 @@ class MonthlyReportBuilder {
     private final ReadModelQueries readModelQueries;
     private final ProjectionProgress progress;
     private final Clock clock;
-    private final MonthChannelReader.Factory monthChannelQueriesFactory;
+    private final MonthChannelReader monthChannelReader;
     private final MonthlyReportReader monthlyReportReader;
     private final BusinessSummaryReader businessSummaryReader;
     private final ReadModelRebuildRepository readModelRebuildRepository;
@@ -64,7 +64,7 @@ class MonthlyReportBuilder {
             ReadModelQueries readModelQueries,
             ProjectionProgress progress,
             Clock clock,
-            MonthChannelReader.Factory monthChannelQueriesFactory,
+            MonthChannelReader monthChannelReader,
             MonthlyReportReader monthlyReportReader,
             BusinessSummaryReader businessSummaryReader,
             ReadModelRebuildRepository readModelRebuildRepository,
@@ -76,7 +76,7 @@ class MonthlyReportBuilder {
         this.readModelQueries = readModelQueries;
         this.progress = progress;
         this.clock = clock;
-        this.monthChannelQueriesFactory = monthChannelQueriesFactory;
+        this.monthChannelReader = monthChannelReader;
         this.monthlyReportReader = monthlyReportReader;
         this.businessSummaryReader = businessSummaryReader;
         this.readModelRebuildRepository = readModelRebuildRepository;
@@ -126,10 +126,8 @@ class MonthlyReportBuilder {
                     lines(partnerNames, now.partners(), before.partners(), PartnerTrade.NONE, BY_CASES),
                     cases(now.alerts(), before.alerts(), text),
                     channels(
-                            monthChannelQueriesFactory.create(month, zone).sums(now.partners(), text.language()),
-                            monthChannelQueriesFactory
-                                    .create(month.minusMonths(1), zone)
-                                    .sums(before.partners(), text.language()),
+                            monthChannelReader.sums(month, zone, now.partners(), text.language()),
+                            monthChannelReader.sums(month.minusMonths(1), zone, before.partners(), text.language()),
                             partnerNames,
                             text));
         });

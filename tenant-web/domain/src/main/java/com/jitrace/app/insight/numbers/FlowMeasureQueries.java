@@ -44,18 +44,18 @@ class FlowMeasureQueries {
     private final Session session;
     private final QueryCache cache;
     private final GoodsSumQueries goodsSumQueries;
-    private final DeliveryStateQueries.Factory deliveryStateQueriesFactory;
+    private final DeliveryStateQueries deliveryStateQueries;
 
     @Inject
     FlowMeasureQueries(
             Session session,
             QueryCache cache,
             GoodsSumQueries goodsSumQueries,
-            DeliveryStateQueries.Factory deliveryStateQueriesFactory) {
+            DeliveryStateQueries deliveryStateQueries) {
         this.session = session;
         this.cache = cache;
         this.goodsSumQueries = goodsSumQueries;
-        this.deliveryStateQueriesFactory = deliveryStateQueriesFactory;
+        this.deliveryStateQueries = deliveryStateQueries;
     }
 
     Map<String, Measures> read(BookSelection selection) {
@@ -132,7 +132,7 @@ class FlowMeasureQueries {
 
     /** Shipments count in their receiver's territory; if that has several countries, where it has recorded the most goods. */
     private Map<String, String> destinations(List<Flows> rows) {
-        Map<String, String> destinations = new HashMap<>(deliveryStateQueriesFactory.destinations());
+        Map<String, String> destinations = new HashMap<>(deliveryStateQueries.destinations());
         destinations.putAll(goodsSumQueries.mainPlaces(rows.stream()
                 .map(Flows::party)
                 .filter(party -> "".equals(destinations.get(party)))

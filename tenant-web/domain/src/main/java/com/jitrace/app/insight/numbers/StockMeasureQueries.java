@@ -32,15 +32,14 @@ class StockMeasureQueries {
     private final Session session;
     private final QueryCache cache;
     private final Clock clock;
-    private final DeliveryStateQueries.Factory deliveryStateQueriesFactory;
+    private final DeliveryStateQueries deliveryStateQueries;
 
     @Inject
-    StockMeasureQueries(
-            Session session, QueryCache cache, Clock clock, DeliveryStateQueries.Factory deliveryStateQueriesFactory) {
+    StockMeasureQueries(Session session, QueryCache cache, Clock clock, DeliveryStateQueries deliveryStateQueries) {
         this.session = session;
         this.cache = cache;
         this.clock = clock;
-        this.deliveryStateQueriesFactory = deliveryStateQueriesFactory;
+        this.deliveryStateQueries = deliveryStateQueries;
     }
 
     /** By place, goods on the way count where they left, and delivered ones at their receiver. */
@@ -48,9 +47,8 @@ class StockMeasureQueries {
         if (selection.by().isTime()) {
             return Map.of();
         }
-        DeliveryStateQueries deliveries =
-                deliveryStateQueriesFactory.create("h", clock.millis()).prepared();
-        Sql place = selection.needsPlaces() ? deliveries.place() : Sql.of("''");
+        DeliveryStateQueries.Conditions deliveries = deliveryStateQueries.prepared("h", clock.millis());
+        Sql place = selection.needsPlaces() ? deliveryStateQueries.place(deliveries) : Sql.of("''");
         Sql name = switch (selection.by()) {
             case PARTY -> Sql.of(HOLDER);
             case PRODUCT -> Sql.of(PRODUCT_OR_BATCH);

@@ -52,7 +52,7 @@ public class GoodsListQueries {
     private final Clock clock;
     private final QueryCache cache;
     private final Session session;
-    private final DeliveryStateQueries.Factory arrivalQueriesFactory;
+    private final DeliveryStateQueries deliveryStateQueries;
     private final ItemRunRepository itemRunRepository;
     private final GoodsListSortQueries goodsListSortQueries;
     private final GoodsSumQueries goodsSumQueries;
@@ -65,7 +65,7 @@ public class GoodsListQueries {
             Clock clock,
             QueryCache cache,
             Session session,
-            DeliveryStateQueries.Factory arrivalQueriesFactory,
+            DeliveryStateQueries deliveryStateQueries,
             ItemRunRepository itemRunRepository,
             GoodsListSortQueries goodsListSortQueries,
             GoodsSumQueries goodsSumQueries) {
@@ -75,7 +75,7 @@ public class GoodsListQueries {
         this.user = user;
         this.clock = clock;
         this.session = session;
-        this.arrivalQueriesFactory = arrivalQueriesFactory;
+        this.deliveryStateQueries = deliveryStateQueries;
         this.itemRunRepository = itemRunRepository;
         this.goodsListSortQueries = goodsListSortQueries;
         this.goodsSumQueries = goodsSumQueries;
@@ -150,8 +150,9 @@ public class GoodsListQueries {
     }
 
     private Sql condition(GoodsFilter filter) {
-        DeliveryStateQueries arrivals = filter.dependsOnArrivals()
-                ? databases.readOnly(user.required().organisation(), arrivals()::prepared)
+        DeliveryStateQueries.Conditions arrivals = filter.dependsOnArrivals()
+                ? databases.readOnly(
+                        user.required().organisation(), () -> deliveryStateQueries.prepared("h", clock.millis()))
                 : arrivals();
         List<String> holders = filter.holder().equals(GoodsFilter.SELF)
                 ? goodsNameQueries.ownParties()
@@ -164,7 +165,9 @@ public class GoodsListQueries {
                                 ? at("")
                                 : at(
                                         filter.place(),
-                                        databases.inTransaction(user.required().organisation(), arrivals::place)))
+                                        databases.inTransaction(
+                                                user.required().organisation(),
+                                                () -> deliveryStateQueries.place(arrivals))))
                 .andIf(
                         !filter.holder().isEmpty(),
                         "custodian IN (?) AND NOT ? OR addressee IN (?) OR ? AND custodian = ''",
@@ -187,7 +190,7 @@ public class GoodsListQueries {
                         filter.text());
     }
 
-    private Sql stage(GoodsFilter filter, DeliveryStateQueries arrivals) {
+    private Sql stage(GoodsFilter filter, DeliveryStateQueries.Conditions arrivals) {
         return switch (filter.stage()) {
             case CURRENT -> Sql.of("status IN ('issued', 'released')");
             case ISSUED -> Sql.of("status = 'issued'");
@@ -203,8 +206,8 @@ public class GoodsListQueries {
         };
     }
 
-    private DeliveryStateQueries arrivals() {
-        return arrivalQueriesFactory.create("h", clock.millis());
+    private DeliveryStateQueries.Conditions arrivals() {
+        return DeliveryStateQueries.conditions("h", clock.millis());
     }
 
     /** The labels of the outermost cases and pallets in which these groups are on their way to this organisation. */
@@ -239,7 +242,7 @@ public class GoodsListQueries {
     }
 
     private List<String> places() {
-        Map<String, String> destinations = arrivalQueriesFactory.destinations();
+        Map<String, String> destinations = deliveryStateQueries.destinations();
         return Stream.concat(
                         goodsSumQueries.places().stream(),
                         goodsSumQueries.addressees().stream().map(party -> destinations.getOrDefault(party, "")))

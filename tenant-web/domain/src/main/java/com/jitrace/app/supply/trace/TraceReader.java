@@ -30,7 +30,7 @@ class TraceReader {
     private final CodeLookup codeLookup;
     private final LotRepository lotRepository;
     private final ProductRepository productRepository;
-    private final TraceStopReader.Factory knownStopsFactory;
+    private final TraceStopReader traceStopReader;
     private final TraceLotQueries traceLotQueries;
     private final PartQueries partQueries;
     private final ItemRunRepository itemRunRepository;
@@ -43,7 +43,7 @@ class TraceReader {
             CodeLookup codeLookup,
             LotRepository lotRepository,
             ProductRepository productRepository,
-            TraceStopReader.Factory knownStopsFactory,
+            TraceStopReader traceStopReader,
             TraceLotQueries traceLotQueries,
             PartQueries partQueries,
             ItemRunRepository itemRunRepository) {
@@ -53,7 +53,7 @@ class TraceReader {
         this.codeLookup = codeLookup;
         this.lotRepository = lotRepository;
         this.productRepository = productRepository;
-        this.knownStopsFactory = knownStopsFactory;
+        this.traceStopReader = traceStopReader;
         this.traceLotQueries = traceLotQueries;
         this.partQueries = partQueries;
         this.itemRunRepository = itemRunRepository;
@@ -77,7 +77,7 @@ class TraceReader {
     Trace trace(OrganisationId self, TraceOrigin origin, AssemblyGraphSearch.Neighbours neighbours) {
         AssemblyGraphSearch walk = AssemblyGraphSearch.from(origin.items(), neighbours, Trace.NODES_MAX);
         Map<TraceOrigin.Stretch, TraceStopReader.Told> told =
-                databases.inTransaction(self, () -> knownStopsFactory.read(readModelQueries, stops(walk)));
+                databases.inTransaction(self, () -> traceStopReader.read(stops(walk)));
         Map<String, String> names = names(
                 told.keySet().stream().map(TraceOrigin.Stretch::ref).distinct().toList());
         return databases.inTransaction(self, () -> {

@@ -22,7 +22,8 @@ import java.util.TreeSet;
  * Reads what an organisation may see of many stops of a trace, each by its first item. Neighbouring stops of a batch are read together, so that a
  * page of 200 stops needs a few queries and not 600.
  */
-final class TraceStopReader {
+@Dependent
+class TraceStopReader {
     /** Stops of a batch with at most this many items between them are read together. */
     private static final int GAP_ITEMS_MAX = 4;
 
@@ -30,14 +31,29 @@ final class TraceStopReader {
     record Told(ItemState state, String maker, int records, String lot) {}
 
     private final ReadModelQueries readModelQueries;
-
     private final PartRepository partRepository;
-    /** By batch and index, for example {@code 7F3KQ/12}. */
-    private final Map<String, Told> told = new HashMap<>();
 
-    private TraceStopReader(PartRepository partRepository, ReadModelQueries readModelQueries) {
-        this.partRepository = partRepository;
+    @Inject
+    TraceStopReader(ReadModelQueries readModelQueries, PartRepository partRepository) {
         this.readModelQueries = readModelQueries;
+        this.partRepository = partRepository;
+    }
+
+    /** Returns the visible stops; those that this organisation may not see are left out. */
+    Map<TraceOrigin.Stretch, Told> read(Collection<TraceOrigin.Stretch> stops) {
+        Map<String, SortedSet<Integer>> firsts = new TreeMap<>();
+        stops.forEach(stop -> firsts.computeIfAbsent(stop.ref(), ref -> new TreeSet<>())
+                .add(stop.span().first()));
+        Map<String, Told> byPlace = new HashMap<>();
+        firsts.forEach((ref, indexes) -> sideBySide(indexes).forEach(some -> byPlace.putAll(read(ref, some))));
+        Map<TraceOrigin.Stretch, Told> told = new HashMap<>();
+        for (TraceOrigin.Stretch stop : stops) {
+            Told one = byPlace.get(place(stop.ref(), stop.span().first()));
+            if (one != null) {
+                told.put(stop, one);
+            }
+        }
+        return told;
     }
 
     private static String place(String ref, int index) {
@@ -57,8 +73,9 @@ final class TraceStopReader {
         return all;
     }
 
-    /** @param indexes ascending */
-    private void read(String ref, List<Integer> indexes) {
+    /** Returns the visible items by their {@link #place}. The indexes are in ascending order. */
+    private Map<String, Told> read(String ref, List<Integer> indexes) {
+        Map<String, Told> told = new HashMap<>();
         ItemStateRun.Span span = new ItemStateRun.Span(indexes.get(0), indexes.get(indexes.size() - 1));
         List<ItemStateRun> runs = readModelQueries.runs(ref, span.first(), span.last());
         List<ItemJourneyStep> makings = readModelQueries.makings(ref, span);
@@ -73,6 +90,7 @@ final class TraceStopReader {
                             place(ref, index),
                             new Told(state, maker(makings, index), count(records, index), lot(records, index))));
         }
+        return told;
     }
 
     private static String maker(List<ItemJourneyStep> makings, int index) {
@@ -95,33 +113,5 @@ final class TraceStopReader {
                 .map(StoredPartRecord::lot)
                 .findFirst()
                 .orElse("");
-    }
-
-    /** Holds what each {@link TraceStopReader} needs, so that its callers do not. */
-    @Dependent
-    static class Factory {
-        private final PartRepository partRepository;
-
-        @Inject
-        Factory(PartRepository partRepository) {
-            this.partRepository = partRepository;
-        }
-
-        /** The visible stops; those that this organisation may not see are left out. */
-        Map<TraceOrigin.Stretch, Told> read(ReadModelQueries readModelQueries, Collection<TraceOrigin.Stretch> stops) {
-            TraceStopReader known = new TraceStopReader(partRepository, readModelQueries);
-            Map<String, SortedSet<Integer>> firsts = new TreeMap<>();
-            stops.forEach(stop -> firsts.computeIfAbsent(stop.ref(), ref -> new TreeSet<>())
-                    .add(stop.span().first()));
-            firsts.forEach((ref, indexes) -> sideBySide(indexes).forEach(some -> known.read(ref, some)));
-            Map<TraceOrigin.Stretch, Told> told = new HashMap<>();
-            for (TraceOrigin.Stretch stop : stops) {
-                Told one = known.told.get(place(stop.ref(), stop.span().first()));
-                if (one != null) {
-                    told.put(stop, one);
-                }
-            }
-            return told;
-        }
     }
 }

@@ -29,7 +29,7 @@ class BlockRoutingService {
     private final ProjectionBarrier barrier;
     private final CodeBatchIssuerRepository codeBatchIssuerRepository;
     private final EntryRecipientRepository entryRecipientRepository;
-    private final BlockRouter.Factory blockRouterFactory;
+    private final BlockRouter blockRouter;
     private final ReentrantLock routing = new ReentrantLock();
 
     /** The last block whose audience this node has woken; at a start, {@link ReadModelCatchUpTask} finds those that earlier blocks left behind. */
@@ -44,7 +44,7 @@ class BlockRoutingService {
             ProjectionBarrier barrier,
             CodeBatchIssuerRepository codeBatchIssuerRepository,
             EntryRecipientRepository entryRecipientRepository,
-            BlockRouter.Factory blockRouterFactory) {
+            BlockRouter blockRouter) {
         this.databases = databases;
         this.parsedBlockCache = parsedBlockCache;
         this.unfinishedWorkTracker = unfinishedWorkTracker;
@@ -52,7 +52,7 @@ class BlockRoutingService {
         this.barrier = barrier;
         this.codeBatchIssuerRepository = codeBatchIssuerRepository;
         this.entryRecipientRepository = entryRecipientRepository;
-        this.blockRouterFactory = blockRouterFactory;
+        this.blockRouter = blockRouter;
     }
 
     /** Routes up to the newest certified block, and passes on each organisation that has to follow. */
@@ -90,7 +90,7 @@ class BlockRoutingService {
                 codeBatchIssuerRepository.apply(block);
                 cursor.moveTo(block.height());
             }
-            receivers.addAll(blockRouterFactory.create(block).route());
+            receivers.addAll(blockRouter.route(block));
             cursor.routed(block.height());
             limit.count(block);
         }

@@ -34,28 +34,28 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Stores whom each entry of one block concerns. Blocks must be routed in their order, in a transaction on the control database. */
-public final class BlockRouter {
+/** Stores whom each entry of a block concerns. Blocks must be routed in their order, in a transaction on the control database. */
+@Dependent
+public class BlockRouter {
 
-    private final BlockEntrySlice block;
-    private final SubjectFollowerPartyRepository subjects;
-    private final GoodsHolderTracker goods;
     private final EntryRecipientRepository entryRecipientRepository;
+    private final GoodsHolderTracker.Factory goodsHolderTrackerFactory;
+    private final SubjectFollowerPartyRepository.Factory subjectFollowerPartyRepositoryFactory;
 
-    public BlockRouter(
+    @Inject
+    BlockRouter(
             EntryRecipientRepository entryRecipientRepository,
-            GoodsHolderTracker.Factory routedGoodsFactory,
-            SubjectFollowerPartyRepository.Factory routedSubjectRepositoryFactory,
-            BlockEntrySlice block) {
+            GoodsHolderTracker.Factory goodsHolderTrackerFactory,
+            SubjectFollowerPartyRepository.Factory subjectFollowerPartyRepositoryFactory) {
         this.entryRecipientRepository = entryRecipientRepository;
-
-        this.block = block;
-        this.subjects = routedSubjectRepositoryFactory.create();
-        this.goods = routedGoodsFactory.create(subjects, block);
+        this.goodsHolderTrackerFactory = goodsHolderTrackerFactory;
+        this.subjectFollowerPartyRepositoryFactory = subjectFollowerPartyRepositoryFactory;
     }
 
     /** Returns the parties that entries of other authors concern. */
-    public Set<String> route() {
+    public Set<String> route(BlockEntrySlice block) {
+        SubjectFollowerPartyRepository subjects = subjectFollowerPartyRepositoryFactory.create();
+        GoodsHolderTracker goods = goodsHolderTrackerFactory.create(subjects, block);
         subjects.preloadBrands(block.entries().stream()
                 .flatMap(line ->
                         line.statement() instanceof AdmitStatement admit ? Stream.of(admit.party()) : Stream.empty())
@@ -64,7 +64,7 @@ public final class BlockRouter {
         Map<EntryRecipientRepository.Reader, BitSet> entries = new HashMap<>();
         for (int number = 0; number < block.entries().size(); number++) {
             for (EntryRecipientRepository.Reader reader :
-                    readers(block.entries().get(number))) {
+                    readers(block.entries().get(number), subjects, goods)) {
                 entries.computeIfAbsent(reader, first -> new BitSet()).set(number);
                 if (!reader.party().equals(block.entries().get(number).author())) {
                     receivers.add(reader.party());
@@ -77,8 +77,10 @@ public final class BlockRouter {
         return receivers;
     }
 
-    private List<EntryRecipientRepository.Reader> readers(EntryPosition line) {
-        Stream<EntryRecipientRepository.Reader> parties = Stream.concat(Stream.of(line.author()), others(line).stream())
+    private static List<EntryRecipientRepository.Reader> readers(
+            EntryPosition line, SubjectFollowerPartyRepository subjects, GoodsHolderTracker goods) {
+        Stream<EntryRecipientRepository.Reader> parties = Stream.concat(
+                        Stream.of(line.author()), others(line, subjects, goods).stream())
                 .map(party -> new EntryRecipientRepository.Reader(party, false));
         return line.statement() instanceof RecallOrLiftStatement
                 ? Stream.concat(parties, Stream.of(new EntryRecipientRepository.Reader(line.author(), true)))
@@ -87,10 +89,11 @@ public final class BlockRouter {
     }
 
     /** The parties beside the author that an entry concerns. */
-    private Set<String> others(EntryPosition line) {
+    private static Set<String> others(
+            EntryPosition line, SubjectFollowerPartyRepository subjects, GoodsHolderTracker goods) {
         return switch (line.statement()) {
-            case GovernanceStatement governed -> ofGoverned(governed, line.author());
-            case PartyMasterDataStatement declaration -> ofDeclaration(declaration, line.author());
+            case GovernanceStatement governed -> ofGoverned(governed, line.author(), subjects);
+            case PartyMasterDataStatement declaration -> ofDeclaration(declaration, line.author(), subjects);
             case MovementStatement movement -> goods.move(movement, line);
             case PackingStatement packing -> goods.pack(packing, line);
             case AssemblyStatement building -> goods.build(building, line.author());
@@ -107,7 +110,8 @@ public final class BlockRouter {
         };
     }
 
-    private Set<String> ofGoverned(GovernanceStatement governed, String author) {
+    private static Set<String> ofGoverned(
+            GovernanceStatement governed, String author, SubjectFollowerPartyRepository subjects) {
         if (governed instanceof NewPartyStatement party) {
             return with(subjects.brandOf(party.party()), party.party());
         } else if (governed instanceof CodeLicenceStatement licence) {
@@ -117,7 +121,8 @@ public final class BlockRouter {
         return Set.of();
     }
 
-    private Set<String> ofDeclaration(PartyMasterDataStatement declaration, String author) {
+    private static Set<String> ofDeclaration(
+            PartyMasterDataStatement declaration, String author, SubjectFollowerPartyRepository subjects) {
         return switch (declaration) {
             case LotStatement lot -> {
                 subjects.add(lot.lot(), Set.of(author));
@@ -145,27 +150,5 @@ public final class BlockRouter {
 
     private static Set<String> with(Collection<String> parties, String another) {
         return Stream.concat(parties.stream(), Stream.of(another)).collect(Collectors.toSet());
-    }
-
-    /** Holds what each {@link BlockRouter} needs, so that its callers do not. */
-    @Dependent
-    public static class Factory {
-        private final EntryRecipientRepository entryRecipientRepository;
-        private final GoodsHolderTracker.Factory routedGoodsFactory;
-        private final SubjectFollowerPartyRepository.Factory routedSubjectRepositoryFactory;
-
-        @Inject
-        Factory(
-                EntryRecipientRepository entryRecipientRepository,
-                GoodsHolderTracker.Factory routedGoodsFactory,
-                SubjectFollowerPartyRepository.Factory routedSubjectRepositoryFactory) {
-            this.entryRecipientRepository = entryRecipientRepository;
-            this.routedGoodsFactory = routedGoodsFactory;
-            this.routedSubjectRepositoryFactory = routedSubjectRepositoryFactory;
-        }
-
-        public BlockRouter create(BlockEntrySlice block) {
-            return new BlockRouter(entryRecipientRepository, routedGoodsFactory, routedSubjectRepositoryFactory, block);
-        }
     }
 }

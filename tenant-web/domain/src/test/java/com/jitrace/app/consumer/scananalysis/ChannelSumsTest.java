@@ -238,11 +238,7 @@ class ChannelSumsTest {
 
     private boolean usesSums() {
         return DATABASES.inTransaction(
-                brand.id(),
-                () -> APPLICATION
-                        .the(ChannelMapTotalQueries.Factory.class)
-                        .ifUsable(today(), today())
-                        .isPresent());
+                brand.id(), () -> APPLICATION.the(ChannelMapTotalQueries.class).areUsable(today()));
     }
 
     private static ChannelMapFilter all(int days) {

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /** Sorts the events of a capture whose steps are all decided: those to store, those that stay open, and earlier waits that have ended. */
 final class CaptureEventOutcomeClassifier {
     private final RunningEpcisCapture capture;
-    private final EpcisCaptureRepository rows;
+    private final EpcisCaptureRepository epcisCaptureRepository;
     private final PendingEpcisEventRepository open;
     private final long now;
     private final Map<Integer, ValidatedEpcisEvent> events;
@@ -26,22 +26,22 @@ final class CaptureEventOutcomeClassifier {
     CaptureEventOutcomeClassifier(
             PendingEpcisEventRepository openEventRepository,
             RunningEpcisCapture capture,
-            EpcisCaptureRepository rows,
+            EpcisCaptureRepository epcisCaptureRepository,
             long now) {
         this.capture = capture;
-        this.rows = rows;
+        this.epcisCaptureRepository = epcisCaptureRepository;
         this.now = now;
         this.open = openEventRepository;
-        this.events = rows.pending();
-        this.holds = new HashMap<>(rows.holds());
-        this.storedBefore = rows.placesStoredBefore();
-        this.moved = rows.placesWithDoneStep();
+        this.events = epcisCaptureRepository.pending(capture.number);
+        this.holds = new HashMap<>(epcisCaptureRepository.holds(capture.number));
+        this.storedBefore = epcisCaptureRepository.placesStoredBefore(capture.number);
+        this.moved = epcisCaptureRepository.placesWithDoneStep(capture.number);
         holds.keySet().retainAll(events.keySet());
     }
 
     /** The chain forgets nothing, so a stopped capture still keeps the events whose steps are certified. */
     void rollBack() {
-        Set<Integer> unfinished = rows.placesWithUnfinishedStep();
+        Set<Integer> unfinished = epcisCaptureRepository.placesWithUnfinishedStep(capture.number);
         for (int place : List.copyOf(events.keySet())) {
             if (moved.contains(place)) {
                 if (unfinished.contains(place)) {
@@ -54,8 +54,10 @@ final class CaptureEventOutcomeClassifier {
                 holds.put(place, EpcisHoldReason.refused(new EpcisEventFault(place, "", "")));
             }
         }
-        rows.warn(
-                moved.stream().map(CaptureEventOutcomeClassifier::notRolledBack).toList(), now);
+        epcisCaptureRepository.warn(
+                capture.number,
+                moved.stream().map(CaptureEventOutcomeClassifier::notRolledBack).toList(),
+                now);
     }
 
     private static EpcisEventFault notRolledBack(int place) {
@@ -88,8 +90,9 @@ final class CaptureEventOutcomeClassifier {
                 .filter(one -> !storedBefore.contains(one.getKey()) && !isRefused(one.getKey()))
                 .map(Map.Entry::getValue)
                 .toList();
-        rows.dropAllEvents();
-        rows.markStored(
+        epcisCaptureRepository.dropAllEvents(capture.number);
+        epcisCaptureRepository.markStored(
+                capture.number,
                 fresh.size(),
                 events.keySet().stream()
                         .filter(place -> !moved.contains(place) && !holds.containsKey(place))
@@ -129,7 +132,7 @@ final class CaptureEventOutcomeClassifier {
                 ended.add(row);
             }
         }
-        Map<Integer, List<EpcisEventFault>> remarks = rows.remarks();
+        Map<Integer, List<EpcisEventFault>> remarks = epcisCaptureRepository.remarks(capture.number);
         open.delete(
                 ended.stream().filter(row -> row.capture() == capture.number).toList());
         ended.stream()

@@ -10,17 +10,19 @@ import java.time.Clock;
 class CaptureFinisher {
     private final EventPublisher eventPublisher;
     private final Clock clock;
+    private final EpcisCaptureRepository epcisCaptureRepository;
 
     @Inject
-    CaptureFinisher(EventPublisher eventPublisher, Clock clock) {
+    CaptureFinisher(EventPublisher eventPublisher, Clock clock, EpcisCaptureRepository epcisCaptureRepository) {
         this.eventPublisher = eventPublisher;
         this.clock = clock;
+        this.epcisCaptureRepository = epcisCaptureRepository;
     }
 
-    void end(EpcisCaptureRepository rows, String account) {
-        EpcisCapture capture = rows.read(1);
-        if (rows.isStored()) {
-            rows.markEnded(clock.millis());
+    void end(long number, String account) {
+        EpcisCapture capture = epcisCaptureRepository.read(number, 1);
+        if (epcisCaptureRepository.isStored(number)) {
+            epcisCaptureRepository.markEnded(number, clock.millis());
             eventPublisher.publish(new CaptureEndedEvent(
                     capture.id(), capture.success(), capture.stored(), capture.moved(), capture.waiting(), account));
         }

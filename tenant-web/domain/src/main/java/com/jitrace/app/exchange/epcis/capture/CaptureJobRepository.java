@@ -31,12 +31,12 @@ class CaptureJobRepository {
     record Sent(long submission, int sending, boolean decided, String refusal) {}
 
     private final Session session;
-    private final EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory;
+    private final EpcisCaptureRepository epcisCaptureRepository;
 
     @Inject
-    CaptureJobRepository(Session session, EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory) {
+    CaptureJobRepository(Session session, EpcisCaptureRepository epcisCaptureRepository) {
         this.session = session;
-        this.epcisCaptureRepositoryFactory = epcisCaptureRepositoryFactory;
+        this.epcisCaptureRepository = epcisCaptureRepository;
     }
 
     /** An organisation's captures are worked on in the order in which they came. */
@@ -46,7 +46,7 @@ class CaptureJobRepository {
                                 + " FROM epcis_capture FORCE INDEX (epcis_capture_state) WHERE ? ORDER BY number LIMIT 1",
                         IS_OPEN)
                 .first(session, OpenRow.class)
-                .map(row -> new RunningEpcisCapture(this, epcisCaptureRepositoryFactory, row));
+                .map(row -> new RunningEpcisCapture(this, epcisCaptureRepository, row));
     }
 
     /** An open capture is due at once. */
@@ -73,23 +73,17 @@ class CaptureJobRepository {
                         "SELECT number FROM epcis_capture WHERE NOT automatic AND number < ? ORDER BY number DESC LIMIT ?",
                         before.isEmpty()
                                 ? Long.MAX_VALUE
-                                : epcisCaptureRepositoryFactory
-                                        .of(before)
-                                        .map(EpcisCaptureRepository::number)
-                                        .orElse(0L),
+                                : epcisCaptureRepository.numberOf(before).orElse(0L),
                         rowsMax)
-                .list(
-                        session,
-                        row -> epcisCaptureRepositoryFactory
-                                .create(row.getLong("number"))
-                                .read(errorsMax));
+                .list(session, row -> epcisCaptureRepository.read(row.getLong("number"), errorsMax));
     }
 
-    Optional<EpcisCaptureRepository> lockIfOpen(String capture) {
+    /** Returns the number of the capture if it has ended with open events. */
+    Optional<Long> lockIfOpen(String capture) {
         return Sql.of(
                         "SELECT number FROM epcis_capture c WHERE id = ? AND state = 'ENDED' AND EXISTS (SELECT 1 FROM epcis_open o WHERE o.capture = c.number AND NOT o.is_copy) FOR UPDATE",
                         Sql.ascii(capture))
-                .first(session, row -> epcisCaptureRepositoryFactory.create(row.getLong("number")));
+                .first(session, row -> row.getLong("number"));
     }
 
     long lockRevision(long number) {

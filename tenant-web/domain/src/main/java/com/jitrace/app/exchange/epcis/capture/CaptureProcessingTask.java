@@ -36,6 +36,7 @@ class CaptureProcessingTask implements EpcisTask {
     private final PendingEpcisEventRepository pendingEpcisEventRepository;
     private final EpcisEventRepository epcisEventRepository;
     private final ReadModelCursorRepository readModelCursorRepository;
+    private final EpcisCaptureRepository epcisCaptureRepository;
 
     @Inject
     CaptureProcessingTask(
@@ -50,7 +51,8 @@ class CaptureProcessingTask implements EpcisTask {
             EpcisAnchorRepository epcisAnchorRepository,
             PendingEpcisEventRepository pendingEpcisEventRepository,
             EpcisEventRepository epcisEventRepository,
-            ReadModelCursorRepository readModelCursorRepository) {
+            ReadModelCursorRepository readModelCursorRepository,
+            EpcisCaptureRepository epcisCaptureRepository) {
         this.unitOfWork = unitOfWork;
         this.databases = databases;
         this.captureSenderImpersonation = captureSenderImpersonation;
@@ -63,6 +65,7 @@ class CaptureProcessingTask implements EpcisTask {
         this.pendingEpcisEventRepository = pendingEpcisEventRepository;
         this.epcisEventRepository = epcisEventRepository;
         this.readModelCursorRepository = readModelCursorRepository;
+        this.epcisCaptureRepository = epcisCaptureRepository;
     }
 
     @Override
@@ -79,7 +82,7 @@ class CaptureProcessingTask implements EpcisTask {
             return Progress.IDLE;
         } catch (RuntimeException e) {
             unitOfWork.inTransaction(() -> {
-                capture.rows().countFailure();
+                epcisCaptureRepository.countFailure(capture.number);
                 return true;
             });
             throw e;
@@ -102,7 +105,7 @@ class CaptureProcessingTask implements EpcisTask {
         }
         boolean stopped = capture.givenUp
                 || (capture.allOrNothing
-                        && unitOfWork.inTransaction(() -> capture.rows().hasErrors()));
+                        && unitOfWork.inTransaction(() -> epcisCaptureRepository.hasErrors(capture.number)));
         if (stopped || !epcisStepWaveSubmitter.sendNext(capture)) {
             try (MemoryWorkSlots.Slot memory = awaitMemory(capture)) {
                 finish(capture, stopped);
@@ -113,7 +116,7 @@ class CaptureProcessingTask implements EpcisTask {
 
     /** For a stage that loads all events of the capture. */
     private MemoryWorkSlots.Slot awaitMemory(RunningEpcisCapture capture) {
-        long bytes = unitOfWork.inTransaction(() -> capture.rows().pendingBytes());
+        long bytes = unitOfWork.inTransaction(() -> epcisCaptureRepository.pendingBytes(capture.number));
         return ReadMemoryBudget.await(bytes * EpcisCaptureService.HEAP_BYTES_PER_BYTE);
     }
 
@@ -121,41 +124,47 @@ class CaptureProcessingTask implements EpcisTask {
         List<EpcisEventFault> ofPositions = stopped
                 ? List.of()
                 : epcisStepPlanner.addWaypoints(
-                        unitOfWork.inTransaction(() -> capture.rows().withPositions()));
-        capture.change(unitOfWork, rows -> {
-            rows.replaceNotes(ofPositions, unitOfWork.now());
-            store(capture, rows, stopped);
+                        unitOfWork.inTransaction(() -> epcisCaptureRepository.withPositions(capture.number)));
+        capture.change(unitOfWork, () -> {
+            epcisCaptureRepository.replaceNotes(capture.number, ofPositions, unitOfWork.now());
+            store(capture, stopped);
         });
         partnerStorageQuota.update(unitOfWork.user().organisation());
     }
 
     private void plan(RunningEpcisCapture capture) {
         DuplicateEventFilter arrived = unitOfWork.inTransaction(() -> new DuplicateEventFilter(
-                readModelCursorRepository.height(), pendingEpcisEventRepository, epcisEventRepository, capture.rows()));
+                readModelCursorRepository.height(),
+                pendingEpcisEventRepository,
+                epcisEventRepository,
+                epcisCaptureRepository.pending(capture.number),
+                capture.number));
         EpcisStepPlan plan = epcisStepPlanner.plan(arrived.toRun, arrived.backlog, capture.allOrNothing);
         long now = unitOfWork.now();
-        capture.change(unitOfWork, rows -> {
+        capture.change(unitOfWork, () -> {
             if (plan.adoptedBatches().isEmpty()) {
-                rows.addSteps(plan.steps());
-                rows.dropEvents(arrived.repeated);
-                rows.markStoredBefore(arrived.waiting);
-                rows.refuse(arrived.errors, now);
-                rows.hold(plan.holds(), now);
-                rows.markPlanned(arrived.duplicates(), arrived.height);
+                epcisCaptureRepository.addSteps(capture.number, plan.steps());
+                epcisCaptureRepository.dropEvents(capture.number, arrived.repeated);
+                epcisCaptureRepository.markStoredBefore(capture.number, arrived.waiting);
+                epcisCaptureRepository.refuse(capture.number, arrived.errors, now);
+                epcisCaptureRepository.hold(capture.number, plan.holds(), now);
+                epcisCaptureRepository.markPlanned(capture.number, arrived.duplicates(), arrived.height);
             } else {
                 // counted like a failure, because a chain that refuses each issue would keep the capture adopting
-                rows.awaitBatches(plan.adoptedBatches(), now + ISSUE_WAIT_MAX.toMillis());
+                epcisCaptureRepository.awaitBatches(
+                        capture.number, plan.adoptedBatches(), now + ISSUE_WAIT_MAX.toMillis());
             }
-            if (!capture.allOrNothing || !rows.hasErrors()) {
-                rows.warn(plan.warnings(), now);
+            if (!capture.allOrNothing || !epcisCaptureRepository.hasErrors(capture.number)) {
+                epcisCaptureRepository.warn(capture.number, plan.warnings(), now);
             }
         });
     }
 
-    private void store(RunningEpcisCapture capture, EpcisCaptureRepository rows, boolean stopped) {
+    private void store(RunningEpcisCapture capture, boolean stopped) {
         long now = unitOfWork.now();
         if (capture.givenUp) {
-            rows.refuse(
+            epcisCaptureRepository.refuse(
+                    capture.number,
                     List.of(
                             new EpcisEventFault(
                                     0,
@@ -164,15 +173,15 @@ class CaptureProcessingTask implements EpcisTask {
                     now);
         }
         CaptureEventOutcomeClassifier result =
-                new CaptureEventOutcomeClassifier(pendingEpcisEventRepository, capture, rows, now);
+                new CaptureEventOutcomeClassifier(pendingEpcisEventRepository, capture, epcisCaptureRepository, now);
         if (stopped) {
             result.rollBack();
         }
         List<ValidatedEpcisEvent> fresh = result.write();
         if (capture.automatic) {
-            rows.delete();
+            epcisCaptureRepository.delete(capture.number);
         } else if (fresh.isEmpty()) {
-            captureFinisher.end(rows, capture.account);
+            captureFinisher.end(capture.number, capture.account);
         } else {
             append(capture, fresh, now);
         }

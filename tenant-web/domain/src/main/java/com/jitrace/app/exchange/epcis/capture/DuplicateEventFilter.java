@@ -33,10 +33,11 @@ final class DuplicateEventFilter {
             long height,
             PendingEpcisEventRepository pendingEpcisEventRepository,
             EpcisEventRepository epcisEventRepository,
-            EpcisCaptureRepository rows) {
+            Map<Integer, ValidatedEpcisEvent> events,
+            long capture) {
 
         this.height = height;
-        Map<Integer, ValidatedEpcisEvent> events = rows.pending();
+
         Map<Integer, ValidatedEpcisEvent> asEarlier = new HashMap<>();
         events.forEach((place, event) -> event.withEarlierHash().ifPresent(other -> asEarlier.put(place, other)));
 
@@ -51,7 +52,7 @@ final class DuplicateEventFilter {
         List<PendingEpcisEventRepository.OpenEvent> held = pendingEpcisEventRepository.of(events.values()).stream()
                 .filter(row -> !row.hold().refuses())
                 .toList();
-        ownWaiting = held.stream().filter(row -> row.capture() == rows.number()).count();
+        ownWaiting = held.stream().filter(row -> row.capture() == capture).count();
         Map<String, List<String>> rests = held.stream()
                 .collect(Collectors.toMap(
                         PendingEpcisEventRepository.OpenEvent::key,

@@ -30,7 +30,7 @@ class EpcisAnchorTask implements EpcisTask {
     private final Outbox outbox;
     private final CaptureFinisher captureFinisher;
     private final EpcisAnchorRepository epcisAnchorRepository;
-    private final EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory;
+    private final EpcisCaptureRepository epcisCaptureRepository;
 
     @Inject
     EpcisAnchorTask(
@@ -41,7 +41,7 @@ class EpcisAnchorTask implements EpcisTask {
             Outbox outbox,
             CaptureFinisher captureFinisher,
             EpcisAnchorRepository epcisAnchorRepository,
-            EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory) {
+            EpcisCaptureRepository epcisCaptureRepository) {
         this.unitOfWork = unitOfWork;
         this.databases = databases;
         this.captureSenderImpersonation = captureSenderImpersonation;
@@ -49,7 +49,7 @@ class EpcisAnchorTask implements EpcisTask {
         this.outbox = outbox;
         this.captureFinisher = captureFinisher;
         this.epcisAnchorRepository = epcisAnchorRepository;
-        this.epcisCaptureRepositoryFactory = epcisCaptureRepositoryFactory;
+        this.epcisCaptureRepository = epcisCaptureRepository;
     }
 
     @Override
@@ -92,9 +92,10 @@ class EpcisAnchorTask implements EpcisTask {
             return;
         }
         Optional<Outbox.Certified> certified = outbox.certified(anchor.submission());
-        epcisCaptureRepositoryFactory.of(anchor.capture()).ifPresent(rows -> {
+        epcisCaptureRepository.numberOf(anchor.capture()).ifPresent(number -> {
             if (certified.isEmpty()) {
-                rows.warn(
+                epcisCaptureRepository.warn(
+                        number,
                         List.of(new EpcisEventFault(
                                 0,
                                 "epcis.commitment-delayed",
@@ -104,7 +105,7 @@ class EpcisAnchorTask implements EpcisTask {
                                                 : "The operators must first set JITRACE_CHAIN_RULES to 4."))),
                         unitOfWork.now());
             }
-            captureFinisher.end(rows, anchor.account());
+            captureFinisher.end(number, anchor.account());
         });
         certified.ifPresentOrElse(
                 found -> epcisAnchorRepository.markCertified(anchor.firstEvent(), found.batchId()),

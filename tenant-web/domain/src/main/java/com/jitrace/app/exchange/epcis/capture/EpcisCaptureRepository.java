@@ -26,11 +26,26 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
-/** The rows of one capture, in the open database. */
-record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Session session, long number) {
+/** Reads and writes the rows of a capture, which each method names by its number, in the caller's transaction. */
+@Dependent
+class EpcisCaptureRepository {
     private static final int RANGE_PLACES_MIN = 32;
 
-    EpcisCapture read(int errorsMax) {
+    private final LargeRowInsertRepository largeRowInsertRepository;
+    private final Session session;
+
+    @Inject
+    EpcisCaptureRepository(LargeRowInsertRepository largeRowInsertRepository, Session session) {
+        this.largeRowInsertRepository = largeRowInsertRepository;
+        this.session = session;
+    }
+
+    Optional<Long> numberOf(String id) {
+        return Sql.of("SELECT number FROM epcis_capture WHERE id = ?", Sql.ascii(id))
+                .first(session, row -> row.getLong("number"));
+    }
+
+    EpcisCapture read(long number, int errorsMax) {
         return Sql.of(
                         "SELECT id, on_error, created_at, finished_at, events_stored, events_moved, events_repeated, EXISTS (SELECT 1 FROM epcis_anchor a WHERE a.capture = c.id AND a.batch_id <> '') AS committed, (SELECT COUNT(*) FROM epcis_open o WHERE o.capture = c.number AND o.cause <> 'REFUSED') AS waiting, events_noted FROM epcis_capture c WHERE number = ?",
                         number)
@@ -47,15 +62,17 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
                                 row.getInt("waiting"),
                                 row.getInt("events_noted"),
                                 row.getBoolean("committed"),
-                                faults(true, errorsMax),
-                                Stream.concat(waits(errorsMax).stream(), faults(false, errorsMax).stream())
+                                faults(number, true, errorsMax),
+                                Stream.concat(
+                                                waits(number, errorsMax).stream(),
+                                                faults(number, false, errorsMax).stream())
                                         .limit(errorsMax)
                                         .toList(),
-                                notes()))
+                                notes(number)))
                 .getFirst();
     }
 
-    private List<EpcisEventFault> faults(boolean refuses, int rowsMax) {
+    private List<EpcisEventFault> faults(long number, boolean refuses, int rowsMax) {
         return Sql.of(
                         "SELECT place, code, detail FROM epcis_fault WHERE capture = ? AND refuses = ? AND code NOT LIKE ? ORDER BY place, code LIMIT ?",
                         number,
@@ -65,7 +82,7 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
                 .list(session, EpcisCaptureRepository::fault);
     }
 
-    private List<EpcisEventFault> waits(int rowsMax) {
+    private List<EpcisEventFault> waits(long number, int rowsMax) {
         return Sql.of(
                         "SELECT place, code, CONCAT('The event waits. ', detail) AS detail FROM epcis_open WHERE capture = ? AND cause <> 'REFUSED' ORDER BY place LIMIT ?",
                         number,
@@ -73,7 +90,7 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
                 .list(session, EpcisCaptureRepository::fault);
     }
 
-    private List<EpcisCapture.StoredReason> notes() {
+    private List<EpcisCapture.StoredReason> notes(long number) {
         return Sql.of(
                         "SELECT MIN(place) AS place, code, MIN(detail) AS detail, COUNT(*) AS events FROM epcis_fault WHERE capture = ? AND code LIKE ? GROUP BY code ORDER BY 1",
                         number,
@@ -82,41 +99,41 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
     }
 
     /** Warnings and notes, by the place of their event. */
-    Map<Integer, List<EpcisEventFault>> remarks() {
+    Map<Integer, List<EpcisEventFault>> remarks(long number) {
         return Sql.of("SELECT place, code, detail FROM epcis_fault WHERE capture = ? AND NOT refuses", number)
                 .list(session, EpcisCaptureRepository::fault)
                 .stream()
                 .collect(Collectors.groupingBy(EpcisEventFault::event));
     }
 
-    boolean isStored() {
+    boolean isStored(long number) {
         return Sql.of("SELECT COUNT(*) FROM epcis_capture WHERE number = ? AND state = 'STORED'", number)
                         .number(session)
                 > 0;
     }
 
-    Set<Integer> placesStoredBefore() {
-        return places("epcis_pending", "stored_before");
+    Set<Integer> placesStoredBefore(long number) {
+        return places(number, "epcis_pending", "stored_before");
     }
 
-    Set<Integer> placesWithOpenStep() {
-        return places("epcis_step", "state = 'OPEN'");
+    Set<Integer> placesWithOpenStep(long number) {
+        return places(number, "epcis_step", "state = 'OPEN'");
     }
 
-    Set<Integer> placesWithDoneStep() {
-        return places("epcis_step", "state = 'DONE'");
+    Set<Integer> placesWithDoneStep(long number) {
+        return places(number, "epcis_step", "state = 'DONE'");
     }
 
-    Set<Integer> placesWithUnfinishedStep() {
-        return places("epcis_step", "state <> 'DONE'");
+    Set<Integer> placesWithUnfinishedStep(long number) {
+        return places(number, "epcis_step", "state <> 'DONE'");
     }
 
-    private Set<Integer> places(String table, String condition) {
+    private Set<Integer> places(long number, String table, String condition) {
         return Set.copyOf(Sql.of("SELECT place FROM " + table + " WHERE capture = ? AND " + condition, number)
                 .list(session, row -> row.getInt("place")));
     }
 
-    List<String> keys(List<EpcisEventStep> steps) {
+    List<String> keys(long number, List<EpcisEventStep> steps) {
         return Sql.of(
                         "SELECT event_id, declares_error FROM epcis_pending WHERE capture = ? AND ?",
                         number,
@@ -126,53 +143,62 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
                         row -> ValidatedEpcisEvent.key(row.getString("event_id"), row.getBoolean("declares_error")));
     }
 
-    void markStoredBefore(Collection<Integer> places) {
+    void markStoredBefore(long number, Collection<Integer> places) {
         Sql.of("UPDATE epcis_pending SET stored_before = TRUE WHERE capture = ? AND place IN (?)", number, places)
                 .execute(session);
     }
 
-    boolean hasErrors() {
-        return !faults(true, 1).isEmpty();
+    boolean hasErrors(long number) {
+        return !faults(number, true, 1).isEmpty();
     }
 
-    void setRevision(int revision) {
-        set("revision = ?", revision);
+    void setRevision(long number, int revision) {
+        set(number, "revision = ?", revision);
     }
 
-    void countFailure() {
-        set("failures = failures + 1");
+    void countFailure(long number) {
+        set(number, "failures = failures + 1");
     }
 
     /** Also counts a failure. */
-    void awaitBatches(Collection<String> batches, long until) {
-        set("awaited_batches = ?, awaited_until = ?, failures = failures + 1", String.join("\n", batches), until);
-    }
-
-    void markPlanned(long repeatedEvents, long seenHeight) {
-        set("state = 'PLANNED', events_repeated = events_repeated + ?, seen_height = ?", repeatedEvents, seenHeight);
-    }
-
-    void countMoved(long events) {
-        set("events_moved = events_moved + ?", events);
-    }
-
-    void countNoted(long events) {
-        set("events_noted = events_noted + ?", events);
-    }
-
-    void markStored(long storedEvents, long notedEvents) {
+    void awaitBatches(long number, Collection<String> batches, long until) {
         set(
+                number,
+                "awaited_batches = ?, awaited_until = ?, failures = failures + 1",
+                String.join("\n", batches),
+                until);
+    }
+
+    void markPlanned(long number, long repeatedEvents, long seenHeight) {
+        set(
+                number,
+                "state = 'PLANNED', events_repeated = events_repeated + ?, seen_height = ?",
+                repeatedEvents,
+                seenHeight);
+    }
+
+    void countMoved(long number, long events) {
+        set(number, "events_moved = events_moved + ?", events);
+    }
+
+    void countNoted(long number, long events) {
+        set(number, "events_noted = events_noted + ?", events);
+    }
+
+    void markStored(long number, long storedEvents, long notedEvents) {
+        set(
+                number,
                 "state = 'STORED', events_stored = events_stored + ?, events_noted = events_noted + ?",
                 storedEvents,
                 notedEvents);
     }
 
-    void markEnded(long now) {
-        set("state = 'ENDED', finished_at = ?", now);
+    void markEnded(long number, long now) {
+        set(number, "state = 'ENDED', finished_at = ?", now);
     }
 
     /** Makes its open events pending again, to be run in this account's name. */
-    void reopen(String accountId) {
+    void reopen(long number, String accountId) {
         Sql.of(
                         "INSERT INTO epcis_pending (capture, place, " + EpcisEventRepository.KEPT_COLUMNS
                                 + ") SELECT capture, place, " + EpcisEventRepository.KEPT_COLUMNS
@@ -185,35 +211,35 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
         Sql.of(
                         "DELETE FROM epcis_fault WHERE capture = ? AND (refuses AND code <> 'epcis.form' OR place IN (?))",
                         number,
-                        places("epcis_pending", "TRUE"))
+                        places(number, "epcis_pending", "TRUE"))
                 .execute(session);
-        set("state = 'NEW', finished_at = 0, failures = 0, account_id = ?", accountId);
+        set(number, "state = 'NEW', finished_at = 0, failures = 0, account_id = ?", accountId);
     }
 
-    private void set(String columns, Object... values) {
+    private void set(long number, String columns, Object... values) {
         Sql.of("UPDATE epcis_capture SET ? WHERE number = ?", Sql.of(columns, values), number)
                 .execute(session);
     }
 
-    void add(Map<Integer, ValidatedEpcisEvent> events) {
+    void add(long number, Map<Integer, ValidatedEpcisEvent> events) {
         List<List<Object>> rows = new ArrayList<>();
         events.forEach((place, event) ->
                 rows.add(List.of(event.text(), event.id(), event.hash(), event.declaresError(), number, place)));
-        longRowRepository.insert(
+        largeRowInsertRepository.insert(
                 "INSERT INTO epcis_pending (" + EpcisEventRepository.KEPT_COLUMNS + ", capture, place)", rows);
     }
 
-    long pendingBytes() {
+    long pendingBytes(long number) {
         return Sql.of("SELECT COALESCE(SUM(LENGTH(body)), 0) FROM epcis_pending WHERE capture = ?", number)
                 .number(session);
     }
 
     /** By their place in the document. */
-    Map<Integer, ValidatedEpcisEvent> pending() {
-        return pending(Sql.of("TRUE"));
+    Map<Integer, ValidatedEpcisEvent> pending(long number) {
+        return pending(number, Sql.of("TRUE"));
     }
 
-    private Map<Integer, ValidatedEpcisEvent> pending(Sql condition) {
+    private Map<Integer, ValidatedEpcisEvent> pending(long number, Sql condition) {
         Map<Integer, ValidatedEpcisEvent> all = new TreeMap<>();
         Sql.of(
                 "SELECT " + EpcisEventRepository.KEPT_COLUMNS + ", place FROM epcis_pending WHERE capture = ? AND ?",
@@ -227,15 +253,17 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
     }
 
     /** The pending events that may have a position, and are neither refused nor waiting. */
-    Map<Integer, ValidatedEpcisEvent> withPositions() {
-        return pending(Sql.of(
-                "(INSTR(CAST(body AS BINARY), 'geo:') > 0 OR INSTR(CAST(body AS BINARY), 'latitude') > 0)"
-                        + " AND place NOT IN (SELECT place FROM epcis_hold WHERE capture = ?)",
-                number));
+    Map<Integer, ValidatedEpcisEvent> withPositions(long number) {
+        return pending(
+                number,
+                Sql.of(
+                        "(INSTR(CAST(body AS BINARY), 'geo:') > 0 OR INSTR(CAST(body AS BINARY), 'latitude') > 0)"
+                                + " AND place NOT IN (SELECT place FROM epcis_hold WHERE capture = ?)",
+                        number));
     }
 
     /** These remarks say more about their events than the notes so far. */
-    void replaceNotes(List<EpcisEventFault> remarks, long now) {
+    void replaceNotes(long number, List<EpcisEventFault> remarks, long now) {
         if (!remarks.isEmpty()) {
             Sql.of(
                             "DELETE FROM epcis_fault WHERE capture = ? AND place IN (?) AND code LIKE ?",
@@ -243,12 +271,12 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
                             remarks.stream().map(EpcisEventFault::event).toList(),
                             NoMovementReason.PREFIX + "%")
                     .execute(session);
-            warn(remarks, now);
+            warn(number, remarks, now);
         }
     }
 
-    void addSteps(List<EpcisStepPlan.Planned> steps) {
-        longRowRepository.insert(
+    void addSteps(long number, List<EpcisStepPlan.Planned> steps) {
+        largeRowInsertRepository.insert(
                 "INSERT INTO epcis_step (capture, place, act, wave, step)",
                 steps.stream()
                         .map(one -> List.of(
@@ -261,41 +289,43 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
     }
 
     /** @param sending the revision at which they were sent together */
-    List<EpcisEventStep> sentSteps(int sending) {
-        return steps(Sql.of("state = 'SENT' AND sending = ?", sending));
+    List<EpcisEventStep> sentSteps(long number, int sending) {
+        return steps(number, Sql.of("state = 'SENT' AND sending = ?", sending));
     }
 
     /** Those of the sent steps that have had all their tries. */
-    List<EpcisEventStep> exhaustedSteps(int sending, int triesMax) {
-        return steps(Sql.of("state = 'SENT' AND sending = ? AND tries >= ?", sending, triesMax));
+    List<EpcisEventStep> exhaustedSteps(long number, int sending, int triesMax) {
+        return steps(number, Sql.of("state = 'SENT' AND sending = ? AND tries >= ?", sending, triesMax));
     }
 
-    private List<EpcisEventStep> steps(Sql condition) {
+    private List<EpcisEventStep> steps(long number, Sql condition) {
         return Sql.of("SELECT step FROM epcis_step WHERE capture = ? AND ? ORDER BY place", number, condition)
                 .list(session, row -> EpcisEventStep.read(row.getString("step")));
     }
 
-    List<EpcisEventStep> nextWave() {
-        return steps(Sql.of(
-                "state = 'OPEN' AND wave = ?",
-                Sql.of("SELECT MIN(wave) FROM epcis_step WHERE capture = ? AND state = 'OPEN'", number)
-                        .number(session)));
+    List<EpcisEventStep> nextWave(long number) {
+        return steps(
+                number,
+                Sql.of(
+                        "state = 'OPEN' AND wave = ?",
+                        Sql.of("SELECT MIN(wave) FROM epcis_step WHERE capture = ? AND state = 'OPEN'", number)
+                                .number(session)));
     }
 
-    void markStepsSent(List<EpcisEventStep> steps, int sending) {
-        setSteps(steps, "state = 'SENT', tries = tries + 1, sending = ?", sending);
+    void markStepsSent(long number, List<EpcisEventStep> steps, int sending) {
+        setSteps(number, steps, "state = 'SENT', tries = tries + 1, sending = ?", sending);
     }
 
-    void markStepsDone(List<EpcisEventStep> steps) {
-        setSteps(steps, "state = 'DONE'");
+    void markStepsDone(long number, List<EpcisEventStep> steps) {
+        setSteps(number, steps, "state = 'DONE'");
     }
 
-    void reopenSteps(List<EpcisEventStep> steps) {
-        setSteps(steps, "state = 'OPEN'");
+    void reopenSteps(long number, List<EpcisEventStep> steps) {
+        setSteps(number, steps, "state = 'OPEN'");
     }
 
     /** @param steps of one act */
-    private void setSteps(List<EpcisEventStep> steps, String columns, Object... values) {
+    private void setSteps(long number, List<EpcisEventStep> steps, String columns, Object... values) {
         Sql.of(
                         "UPDATE epcis_step SET ? WHERE capture = ? AND act IN ('', ?) AND ?",
                         Sql.of(columns, values),
@@ -326,29 +356,30 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
     }
 
     /** Leaves these events out. */
-    void refuse(List<EpcisEventFault> errors, long now) {
-        hold(errors.stream().map(EpcisHoldReason::refused).toList(), now);
+    void refuse(long number, List<EpcisEventFault> errors, long now) {
+        hold(number, errors.stream().map(EpcisHoldReason::refused).toList(), now);
     }
 
     /** Drops the steps of these events, unless they move a part of their goods. An event that is stored already cannot be refused, and waits for a person. */
-    void hold(List<EpcisHoldReason> found, long now) {
+    void hold(long number, List<EpcisHoldReason> found, long now) {
         if (found.isEmpty()) {
             return;
         }
-        Set<Integer> stored = placesStoredBefore();
+        Set<Integer> stored = placesStoredBefore(number);
         List<EpcisHoldReason> holds = found.stream()
                 .map(one -> one.refuses() && stored.contains(one.place())
                         ? new EpcisHoldReason(one.fault(), EpcisHoldReason.Cause.PERSON)
                         : one)
                 .toList();
         note(
+                number,
                 true,
                 holds.stream()
                         .filter(EpcisHoldReason::refuses)
                         .map(EpcisHoldReason::fault)
                         .toList(),
                 now);
-        longRowRepository.insert(
+        largeRowInsertRepository.insert(
                 "REPLACE INTO epcis_hold (capture, " + PendingEpcisEventRepository.HOLD_COLUMNS + ")",
                 holds.stream()
                         .map(one -> PendingEpcisEventRepository.values(number, one))
@@ -363,7 +394,7 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
                 .execute(session);
     }
 
-    Map<Integer, EpcisHoldReason> holds() {
+    Map<Integer, EpcisHoldReason> holds(long number) {
         return Sql.of(
                         "SELECT " + PendingEpcisEventRepository.HOLD_COLUMNS + " FROM epcis_hold WHERE capture = ?",
                         number)
@@ -372,16 +403,16 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
                 .collect(Collectors.toMap(EpcisHoldReason::place, hold -> hold));
     }
 
-    void delete() {
+    void delete(long number) {
         Sql.of("DELETE FROM epcis_fault WHERE capture = ?", number).execute(session);
         Sql.of("DELETE FROM epcis_capture WHERE number = ?", number).execute(session);
     }
 
-    void warn(List<EpcisEventFault> warnings, long now) {
-        note(false, warnings, now);
+    void warn(long number, List<EpcisEventFault> warnings, long now) {
+        note(number, false, warnings, now);
     }
 
-    private void note(boolean refuses, List<EpcisEventFault> faults, long now) {
+    private void note(long number, boolean refuses, List<EpcisEventFault> faults, long now) {
         Sql.insert(
                 session,
                 "INSERT INTO epcis_fault (capture, refuses, place, code, detail, found_at)",
@@ -392,15 +423,15 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
     }
 
     /** With their steps and holds. */
-    void dropEvents(List<Integer> places) {
-        drop(Sql.of("place IN (?)", places));
+    void dropEvents(long number, List<Integer> places) {
+        drop(number, Sql.of("place IN (?)", places));
     }
 
-    void dropAllEvents() {
-        drop(Sql.of("TRUE"));
+    void dropAllEvents(long number) {
+        drop(number, Sql.of("TRUE"));
     }
 
-    private void drop(Sql condition) {
+    private void drop(long number, Sql condition) {
         for (String table : List.of("epcis_pending", "epcis_step", "epcis_hold")) {
             Sql.of("DELETE FROM " + table + " WHERE capture = ? AND ?", number, condition)
                     .execute(session);
@@ -409,29 +440,5 @@ record EpcisCaptureRepository(LargeRowInsertRepository longRowRepository, Sessio
 
     static EpcisEventFault fault(ResultSet row) throws SQLException {
         return new EpcisEventFault(row.getInt("place"), row.getString("code"), row.getString("detail"));
-    }
-
-    /** Holds what each {@link EpcisCaptureRepository} needs, so that its callers do not. */
-    @Dependent
-    static class Factory {
-
-        private final LargeRowInsertRepository largeRowInsertRepository;
-        private final Session session;
-
-        @Inject
-        Factory(LargeRowInsertRepository largeRowInsertRepository, Session session) {
-
-            this.largeRowInsertRepository = largeRowInsertRepository;
-            this.session = session;
-        }
-
-        EpcisCaptureRepository create(long number) {
-            return new EpcisCaptureRepository(largeRowInsertRepository, session, number);
-        }
-
-        Optional<EpcisCaptureRepository> of(String id) {
-            return Sql.of("SELECT number FROM epcis_capture WHERE id = ?", Sql.ascii(id))
-                    .first(session, row -> create(row.getLong("number")));
-        }
     }
 }

@@ -46,7 +46,7 @@ public class EpcisCaptureService {
     private final WorkRunner runner;
     private final PartnerStorageQuota partnerStorageQuota;
     private final CaptureJobRepository captureJobRepository;
-    private final EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory;
+    private final EpcisCaptureRepository epcisCaptureRepository;
     private final EpcisEventRepository epcisEventRepository;
 
     @Inject
@@ -56,14 +56,14 @@ public class EpcisCaptureService {
             WorkRunner runner,
             PartnerStorageQuota partnerStorageQuota,
             CaptureJobRepository captureJobRepository,
-            EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory,
+            EpcisCaptureRepository epcisCaptureRepository,
             EpcisEventRepository epcisEventRepository) {
         this.unitOfWork = unitOfWork;
         this.chainAvailability = chainAvailability;
         this.runner = runner;
         this.partnerStorageQuota = partnerStorageQuota;
         this.captureJobRepository = captureJobRepository;
-        this.epcisCaptureRepositoryFactory = epcisCaptureRepositoryFactory;
+        this.epcisCaptureRepository = epcisCaptureRepository;
         this.epcisEventRepository = epcisEventRepository;
     }
 
@@ -123,13 +123,12 @@ public class EpcisCaptureService {
         long now = unitOfWork.now();
         return unitOfWork.inTransaction(() -> {
             requireRoom();
-            EpcisCaptureRepository rows = epcisCaptureRepositoryFactory.create(
-                    captureJobRepository.insert(unitOfWork.newId(), who.accountId(), onError, now));
-            rows.refuse(document.faults(), now);
-            rows.add(document.events());
-            rows.warn(document.warnings(), now);
+            long number = captureJobRepository.insert(unitOfWork.newId(), who.accountId(), onError, now);
+            epcisCaptureRepository.refuse(number, document.faults(), now);
+            epcisCaptureRepository.add(number, document.events());
+            epcisCaptureRepository.warn(number, document.warnings(), now);
             runner.wakeAfterCommit(WorkKind.EPCIS);
-            return rows.read(ERRORS_IN_LISTS_MAX);
+            return epcisCaptureRepository.read(number, ERRORS_IN_LISTS_MAX);
         });
     }
 
@@ -148,8 +147,9 @@ public class EpcisCaptureService {
     }
 
     public Optional<EpcisCapture> find(String id) {
-        return unitOfWork.inTransaction(() ->
-                epcisCaptureRepositoryFactory.of(id).map(rows -> rows.read(LimitedEpcisDocumentStream.EVENTS_MAX)));
+        return unitOfWork.inTransaction(() -> epcisCaptureRepository
+                .numberOf(id)
+                .map(number -> epcisCaptureRepository.read(number, LimitedEpcisDocumentStream.EVENTS_MAX)));
     }
 
     /**

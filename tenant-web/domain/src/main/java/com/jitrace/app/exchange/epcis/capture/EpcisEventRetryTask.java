@@ -28,7 +28,7 @@ class EpcisEventRetryTask implements EpcisTask {
     private final UnitOfWork unitOfWork;
     private final Databases databases;
     private final CaptureJobRepository captureJobRepository;
-    private final EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory;
+    private final EpcisCaptureRepository epcisCaptureRepository;
     private final PendingEpcisEventRepository pendingEpcisEventRepository;
 
     @Inject
@@ -36,12 +36,12 @@ class EpcisEventRetryTask implements EpcisTask {
             UnitOfWork unitOfWork,
             Databases databases,
             CaptureJobRepository captureJobRepository,
-            EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory,
+            EpcisCaptureRepository epcisCaptureRepository,
             PendingEpcisEventRepository pendingEpcisEventRepository) {
         this.unitOfWork = unitOfWork;
         this.databases = databases;
         this.captureJobRepository = captureJobRepository;
-        this.epcisCaptureRepositoryFactory = epcisCaptureRepositoryFactory;
+        this.epcisCaptureRepository = epcisCaptureRepository;
         this.pendingEpcisEventRepository = pendingEpcisEventRepository;
     }
 
@@ -62,9 +62,7 @@ class EpcisEventRetryTask implements EpcisTask {
         Map<Integer, ValidatedEpcisEvent> events = new TreeMap<>();
         pendingEpcisEventRepository.retriedEvents(keys).forEach(event -> events.put(events.size() + 1, event));
         pendingEpcisEventRepository.countTry(keys, now);
-        epcisCaptureRepositoryFactory
-                .create(captureJobRepository.insertAutomatic(unitOfWork.newId(), account, now))
-                .add(events);
+        epcisCaptureRepository.add(captureJobRepository.insertAutomatic(unitOfWork.newId(), account, now), events);
         return Progress.ADVANCED;
     }
 }

@@ -28,6 +28,7 @@ class EpcisStepWaveSubmitter {
     private final EpcisStepRecorder epcisStepRecorder;
     private final CaptureJobRepository captureJobRepository;
     private final CapturedEntryRepository capturedEntryRepository;
+    private final EpcisCaptureRepository epcisCaptureRepository;
 
     @Inject
     EpcisStepWaveSubmitter(
@@ -35,18 +36,19 @@ class EpcisStepWaveSubmitter {
             Databases databases,
             EpcisStepRecorder epcisStepRecorder,
             CaptureJobRepository captureJobRepository,
-            CapturedEntryRepository capturedEntryRepository) {
+            CapturedEntryRepository capturedEntryRepository,
+            EpcisCaptureRepository epcisCaptureRepository) {
         this.unitOfWork = unitOfWork;
         this.databases = databases;
         this.epcisStepRecorder = epcisStepRecorder;
         this.captureJobRepository = captureJobRepository;
         this.capturedEntryRepository = capturedEntryRepository;
+        this.epcisCaptureRepository = epcisCaptureRepository;
     }
 
     /** False when no step is left. */
     boolean sendNext(RunningEpcisCapture capture) {
-        List<EpcisEventStep> wave =
-                unitOfWork.inTransaction(() -> capture.rows().nextWave());
+        List<EpcisEventStep> wave = unitOfWork.inTransaction(() -> epcisCaptureRepository.nextWave(capture.number));
         for (List<EpcisEventStep> group : epcisStepRecorder.groups(wave).stream()
                 .limit(GROUPS_PER_TURN_MAX)
                 .toList()) {
@@ -68,13 +70,13 @@ class EpcisStepWaveSubmitter {
                         + " was neither recorded nor refused");
             }
             late.commit(() -> {
-                EpcisCaptureRepository rows = capture.claim();
-                rows.hold(attempt.holds(), unitOfWork.now());
-                rows.warn(attempt.warnings(), unitOfWork.now());
+                capture.claim();
+                epcisCaptureRepository.hold(capture.number, attempt.holds(), unitOfWork.now());
+                epcisCaptureRepository.warn(capture.number, attempt.warnings(), unitOfWork.now());
                 if (attempt.holds().isEmpty() && attempt.submissions().isEmpty()) {
-                    finish(rows, group);
+                    finish(capture, group);
                 } else if (attempt.holds().isEmpty()) {
-                    rows.markStepsSent(group, capture.revision());
+                    epcisCaptureRepository.markStepsSent(capture.number, group, capture.revision());
                     captureJobRepository.insertSubmissions(attempt.submissions(), capture);
                 }
             });
@@ -102,7 +104,7 @@ class EpcisStepWaveSubmitter {
         List<Long> submissions =
                 together.stream().map(CaptureJobRepository.Sent::submission).toList();
         List<EpcisEventStep> steps =
-                unitOfWork.inTransaction(() -> capture.rows().sentSteps(sending));
+                unitOfWork.inTransaction(() -> epcisCaptureRepository.sentSteps(capture.number, sending));
         Map<String, Long> entries = unitOfWork.inTransaction(() -> capturedEntryRepository.of(submissions));
         String refusal = together.stream()
                 .map(CaptureJobRepository.Sent::refusal)
@@ -111,28 +113,30 @@ class EpcisStepWaveSubmitter {
                 .orElse("");
         List<EpcisEventStep> done =
                 refusal.isEmpty() ? steps : epcisStepRecorder.movedBy(steps, List.copyOf(entries.keySet()));
-        capture.change(unitOfWork, rows -> {
-            List<String> keys = rows.keys(done);
+        capture.change(unitOfWork, () -> {
+            List<String> keys = epcisCaptureRepository.keys(capture.number, done);
             boolean sole = steps.size() == 1 && keys.size() == 1 && submissions.size() == 1;
 
             capturedEntryRepository.settle(submissions, entries, sole ? keys.getFirst() : "");
             capturedEntryRepository.share(sole ? List.of() : keys, submissions, unitOfWork.now());
-            finish(rows, done);
+            finish(capture, done);
             if (!refusal.isEmpty()) {
-                retry(rows, sending, done, refusal);
+                retry(capture, sending, done, refusal);
             }
         });
     }
 
-    private static void finish(EpcisCaptureRepository rows, List<EpcisEventStep> done) {
-        rows.markStepsDone(done);
-        Set<Integer> unfinished = rows.placesWithOpenStep();
-        rows.countMoved(
+    private void finish(RunningEpcisCapture capture, List<EpcisEventStep> done) {
+        epcisCaptureRepository.markStepsDone(capture.number, done);
+        Set<Integer> unfinished = epcisCaptureRepository.placesWithOpenStep(capture.number);
+        epcisCaptureRepository.countMoved(
+                capture.number,
                 done.stream().filter(step -> !unfinished.contains(step.place())).count());
     }
 
-    private void retry(EpcisCaptureRepository rows, int sending, List<EpcisEventStep> done, String refusal) {
-        rows.warn(
+    private void retry(RunningEpcisCapture capture, int sending, List<EpcisEventStep> done, String refusal) {
+        epcisCaptureRepository.warn(
+                capture.number,
                 done.stream()
                         .filter(step -> step.codes().size() + step.units().size() > 1)
                         .map(step -> new EpcisEventFault(
@@ -142,12 +146,13 @@ class EpcisStepWaveSubmitter {
                                         + refusal))
                         .toList(),
                 unitOfWork.now());
-        rows.refuse(
-                rows.exhaustedSteps(sending, TRIES_MAX).stream()
+        epcisCaptureRepository.refuse(
+                capture.number,
+                epcisCaptureRepository.exhaustedSteps(capture.number, sending, TRIES_MAX).stream()
                         .map(step -> new EpcisEventFault(
                                 step.place(), "epcis.chain-refused", "The chain refused the step: " + refusal))
                         .toList(),
                 unitOfWork.now());
-        rows.reopenSteps(rows.sentSteps(sending));
+        epcisCaptureRepository.reopenSteps(capture.number, epcisCaptureRepository.sentSteps(capture.number, sending));
     }
 }

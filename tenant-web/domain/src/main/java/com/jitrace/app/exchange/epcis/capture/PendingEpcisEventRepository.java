@@ -51,20 +51,20 @@ class PendingEpcisEventRepository {
     private final Session session;
 
     private final LargeRowInsertRepository largeRowInsertRepository;
-    private final EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory;
+    private final EpcisCaptureRepository epcisCaptureRepository;
     private final ReadModelCursorRepository readModelCursorRepository;
 
     @Inject
     PendingEpcisEventRepository(
             Session session,
             LargeRowInsertRepository largeRowInsertRepository,
-            EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory,
+            EpcisCaptureRepository epcisCaptureRepository,
             ReadModelCursorRepository readModelCursorRepository) {
 
         this.session = session;
 
         this.largeRowInsertRepository = largeRowInsertRepository;
-        this.epcisCaptureRepositoryFactory = epcisCaptureRepositoryFactory;
+        this.epcisCaptureRepository = epcisCaptureRepository;
         this.readModelCursorRepository = readModelCursorRepository;
     }
 
@@ -186,15 +186,15 @@ class PendingEpcisEventRepository {
     /** Ends the wait, and tells the rows' captures. An event that had moved a part of its goods is counted already. */
     void close(List<OpenEvent> rows, boolean moved, Function<OpenEvent, List<EpcisEventFault>> remarks, long now) {
         byCapture(rows).forEach((number, some) -> {
-            EpcisCaptureRepository capture = epcisCaptureRepositoryFactory.create(number);
             long whole =
                     some.stream().filter(row -> row.hold().rest().isEmpty()).count();
             if (moved) {
-                capture.countMoved(whole);
+                epcisCaptureRepository.countMoved(number, whole);
             } else {
-                capture.countNoted(whole);
+                epcisCaptureRepository.countNoted(number, whole);
             }
-            capture.warn(
+            epcisCaptureRepository.warn(
+                    number,
                     some.stream()
                             .flatMap(row -> remarks.apply(row).stream()
                                     .map(remark ->

@@ -40,7 +40,7 @@ public class PendingEpcisEventService {
     private final WorkRunner runner;
     private final ChainAvailability chainAvailability;
     private final CaptureJobRepository captureJobRepository;
-    private final EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory;
+    private final EpcisCaptureRepository epcisCaptureRepository;
     private final PendingEpcisEventRepository pendingEpcisEventRepository;
     private final UnlistedCustomerGlnRepository unlistedCustomerGlnRepository;
 
@@ -50,14 +50,14 @@ public class PendingEpcisEventService {
             WorkRunner runner,
             ChainAvailability chainAvailability,
             CaptureJobRepository captureJobRepository,
-            EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory,
+            EpcisCaptureRepository epcisCaptureRepository,
             PendingEpcisEventRepository pendingEpcisEventRepository,
             UnlistedCustomerGlnRepository unlistedCustomerGlnRepository) {
         this.unitOfWork = unitOfWork;
         this.runner = runner;
         this.chainAvailability = chainAvailability;
         this.captureJobRepository = captureJobRepository;
-        this.epcisCaptureRepositoryFactory = epcisCaptureRepositoryFactory;
+        this.epcisCaptureRepository = epcisCaptureRepository;
         this.pendingEpcisEventRepository = pendingEpcisEventRepository;
         this.unlistedCustomerGlnRepository = unlistedCustomerGlnRepository;
     }
@@ -80,23 +80,21 @@ public class PendingEpcisEventService {
     }
 
     private OpenDocument document(PendingEpcisEventRepository.ListedCapture listed) {
-        EpcisCaptureRepository rows = epcisCaptureRepositoryFactory.create(listed.capture());
+
         return new OpenDocument(
-                rows.read(1),
+                epcisCaptureRepository.read(listed.capture(), 1),
                 listed.refused(),
                 listed.urgent(),
                 pendingEpcisEventRepository.reasons(listed.capture()),
-                unlisted(rows));
+                pendingEpcisEventRepository.unlistedSubjects(listed.capture()));
     }
 
     /** The GLNs that {@link #runAsSales} would take. */
     public List<String> unlistedCustomers(String capture) {
-        return unitOfWork.inTransaction(() ->
-                epcisCaptureRepositoryFactory.of(capture).map(this::unlisted).orElse(List.of()));
-    }
-
-    private List<String> unlisted(EpcisCaptureRepository rows) {
-        return pendingEpcisEventRepository.unlistedSubjects(rows.number());
+        return unitOfWork.inTransaction(() -> epcisCaptureRepository
+                .numberOf(capture)
+                .map(pendingEpcisEventRepository::unlistedSubjects)
+                .orElse(List.of()));
     }
 
     /** Runs its open events in the signed-in user's name. False if it has none, or is running. */
@@ -105,38 +103,38 @@ public class PendingEpcisEventService {
         return ifOpen(capture, this::reopen);
     }
 
-    /** The same after its unlisted customers have become outside customers. */
+    /** Makes its unlisted customers outside customers, and runs its open events again. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public boolean runAsSales(String capture) {
         chainAvailability.mustBeOpen();
-        return ifOpen(capture, rows -> {
-            unlistedCustomerGlnRepository.add(unlisted(rows));
-            reopen(rows);
+        return ifOpen(capture, number -> {
+            unlistedCustomerGlnRepository.add(pendingEpcisEventRepository.unlistedSubjects(number));
+            reopen(number);
         });
     }
 
-    private void reopen(EpcisCaptureRepository rows) {
-        rows.reopen(unitOfWork.user().accountId());
+    private void reopen(long number) {
+        epcisCaptureRepository.reopen(number, unitOfWork.user().accountId());
         runner.wakeAfterCommit(WorkKind.EPCIS);
     }
 
     /** Its waiting events stay stored and move nothing; refused ones are forgotten. */
     public boolean dismiss(String capture) {
-        return ifOpen(capture, rows -> {
-            pendingEpcisEventRepository.delete(pendingEpcisEventRepository.refusedOf(rows.number()));
+        return ifOpen(capture, number -> {
+            pendingEpcisEventRepository.delete(pendingEpcisEventRepository.refusedOf(number));
             pendingEpcisEventRepository.close(
-                    pendingEpcisEventRepository.waitingOf(rows.number()),
+                    pendingEpcisEventRepository.waitingOf(number),
                     false,
                     row -> List.of(NoMovementReason.DISMISSED.of(0)),
                     unitOfWork.now());
         });
     }
 
-    private boolean ifOpen(String capture, Consumer<EpcisCaptureRepository> work) {
+    private boolean ifOpen(String capture, Consumer<Long> work) {
         return unitOfWork.inTransaction(() -> {
-            Optional<EpcisCaptureRepository> rows = captureJobRepository.lockIfOpen(capture);
-            rows.ifPresent(work);
-            return rows.isPresent();
+            Optional<Long> number = captureJobRepository.lockIfOpen(capture);
+            number.ifPresent(work);
+            return number.isPresent();
         });
     }
 

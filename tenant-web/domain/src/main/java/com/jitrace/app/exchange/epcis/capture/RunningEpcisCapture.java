@@ -2,11 +2,10 @@ package com.jitrace.app.exchange.epcis.capture;
 
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** A capture that is being worked on, at the revision that this thread knows. */
 final class RunningEpcisCapture {
-    /** The chore tries a capture every 15 seconds; one that keeps failing must not hold up the later ones for ever. */
+    /** The scheduled task tries a capture every 15 seconds; one that keeps failing must not hold up the later ones for ever. */
     private static final int FAILURES_MAX = 20;
 
     /** Another web node has done this part. */
@@ -25,15 +24,15 @@ final class RunningEpcisCapture {
     final List<String> awaitedBatches;
     final long awaitedUntil;
     private final CaptureJobRepository captureJobRepository;
-    private final EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory;
+    private final EpcisCaptureRepository epcisCaptureRepository;
     private int revision;
 
     RunningEpcisCapture(
             CaptureJobRepository captureJobRepository,
-            EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory,
+            EpcisCaptureRepository epcisCaptureRepository,
             CaptureJobRepository.OpenRow row) {
         this.captureJobRepository = captureJobRepository;
-        this.epcisCaptureRepositoryFactory = epcisCaptureRepositoryFactory;
+        this.epcisCaptureRepository = epcisCaptureRepository;
         number = row.number();
         id = row.id();
         account = row.accountId();
@@ -47,31 +46,27 @@ final class RunningEpcisCapture {
         awaitedUntil = row.awaitedUntil();
     }
 
-    EpcisCaptureRepository rows() {
-        return epcisCaptureRepositoryFactory.create(number);
-    }
-
     int revision() {
         return revision;
     }
 
     /** Takes the next revision for this transaction, or throws {@link Overtaken}. Call {@link #committed} after the commit. */
-    EpcisCaptureRepository claim() {
+    void claim() {
         if (captureJobRepository.lockRevision(number) != revision) {
             throw new Overtaken();
         }
-        rows().setRevision(revision + 1);
-        return rows();
+        epcisCaptureRepository.setRevision(number, revision + 1);
     }
 
     void committed() {
         revision++;
     }
 
-    /** One transaction of the work. */
-    void change(UnitOfWork unitOfWork, Consumer<EpcisCaptureRepository> work) {
+    /** Runs the work in one transaction, which takes the next revision. */
+    void change(UnitOfWork unitOfWork, Runnable work) {
         unitOfWork.inTransaction(() -> {
-            work.accept(claim());
+            claim();
+            work.run();
             return true;
         });
         committed();

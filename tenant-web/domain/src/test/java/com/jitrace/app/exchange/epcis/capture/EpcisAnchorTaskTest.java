@@ -47,7 +47,7 @@ class EpcisAnchorTaskTest {
                 application.the(Outbox.class),
                 application.the(CaptureFinisher.class),
                 application.the(EpcisAnchorRepository.class),
-                application.the(EpcisCaptureRepository.Factory.class)));
+                application.the(EpcisCaptureRepository.class)));
 
         assertThat(job(id).running()).isFalse();
         assertThat(job(id).committed()).isFalse();
