@@ -56,15 +56,18 @@ public class ProposalService {
     private static final Duration OPEN_FOR = Duration.ofDays(14);
     public static final int ROWS_MAX = 200;
 
+    /** This is longer than a signature that was given in the last moment can be on its way. */
+    private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
+
     private final UnitOfWork unitOfWork;
     private final Databases databases;
     private final ProposalReader reader;
     private final ProposalSignatureCollector proposalSignatureCollector;
     private final ProposalSender proposalSender;
-    private final ProposalCloser proposalCloser;
     private final BrandApplicationRepository brandApplicationRepository;
     private final OperatorPartyProposalValidator operatorPartyProposalValidator;
     private final ProposalRepository proposalRepository;
+    private final ProposalExecution execution;
 
     @Inject
     ProposalService(
@@ -73,19 +76,19 @@ public class ProposalService {
             ProposalReader reader,
             ProposalSignatureCollector proposalSignatureCollector,
             ProposalSender proposalSender,
-            ProposalCloser proposalCloser,
             BrandApplicationRepository brandApplicationRepository,
             OperatorPartyProposalValidator operatorPartyProposalValidator,
-            ProposalRepository proposalRepository) {
+            ProposalRepository proposalRepository,
+            ProposalExecution execution) {
         this.unitOfWork = unitOfWork;
         this.databases = databases;
         this.reader = reader;
         this.proposalSignatureCollector = proposalSignatureCollector;
         this.proposalSender = proposalSender;
-        this.proposalCloser = proposalCloser;
         this.brandApplicationRepository = brandApplicationRepository;
         this.operatorPartyProposalValidator = operatorPartyProposalValidator;
         this.proposalRepository = proposalRepository;
+        this.execution = execution;
     }
 
     /** Creates a proposal. It is signed at once if this server keeps the key of the signed-in operator. */
@@ -110,8 +113,12 @@ public class ProposalService {
         return databases.inControlTransaction(() -> operatorPartyProposalValidator.stands(home));
     }
 
+    /** The organisations that were prepared for proposals which nobody can sign any more. */
     List<OrganisationId> abandonedBrands() {
-        return proposalCloser.abandonedBrands();
+        return databases.inControlTransaction(
+                () -> proposalRepository.abandonedBrands(unitOfWork.now() - ABANDONED_AFTER.toMillis()).stream()
+                        .map(proposal -> new OrganisationId(proposal.content().text("organisation")))
+                        .toList());
     }
 
     public Optional<View> find(String id) {
@@ -155,7 +162,7 @@ public class ProposalService {
     }
 
     public Outcome decline(String id) {
-        return proposalCloser.decline(id)
+        return declineIfOpen(id)
                 ? new Stands(find(id).orElseThrow(), Optional.empty())
                 : new NotTaken("proposals.closed");
     }
@@ -165,9 +172,9 @@ public class ProposalService {
         return list(0);
     }
 
-    /** The same after the first {@code offset}. */
+    /** Returns the newest proposals after the first {@code offset}. */
     public List<View> list(int offset) {
-        List<GovernanceProposal> found = proposalCloser.expireAmongNewest(offset, ROWS_MAX);
+        List<GovernanceProposal> found = expireAmongNewest(offset, ROWS_MAX);
         found.stream()
                 .filter(row -> row.state() == GovernanceProposal.State.READY)
                 .forEach(row -> proposalSender.send(row.id()));
@@ -184,5 +191,31 @@ public class ProposalService {
     /** Names of the chain's operators. */
     public List<String> operators() {
         return reader.operators();
+    }
+
+    /** Declines an open proposal and undoes what was prepared for it. Returns false when it is not open. */
+    private boolean declineIfOpen(String id) {
+        SignedInUser who = unitOfWork.user();
+        Optional<GovernanceProposal> declined = databases.inControlTransaction(() -> {
+            Optional<GovernanceProposal> open =
+                    proposalRepository.lock(id).filter(proposal -> proposal.state() == GovernanceProposal.State.OPEN);
+            open.ifPresent(proposal -> proposal.decline(who.accountId(), unitOfWork.now()));
+            return open;
+        });
+        declined.ifPresent(execution::undone);
+        return declined.isPresent();
+    }
+
+    /** Marks the old ones among the newest proposals as expired, and returns all that it has read, newest first. */
+    private List<GovernanceProposal> expireAmongNewest(int offset, int rowsMax) {
+        List<GovernanceProposal> found = databases.inControlTransaction(() -> {
+            List<GovernanceProposal> rows = proposalRepository.newest(offset, rowsMax);
+            rows.forEach(row -> row.expireAt(unitOfWork.now()));
+            return rows;
+        });
+        found.stream()
+                .filter(row -> row.state() == GovernanceProposal.State.EXPIRED)
+                .forEach(execution::undone);
+        return found;
     }
 }

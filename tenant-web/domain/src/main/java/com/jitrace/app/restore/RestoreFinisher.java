@@ -2,12 +2,17 @@ package com.jitrace.app.restore;
 
 import com.jitrace.app.consumer.availability.RestoreDataGap;
 import com.jitrace.app.consumer.availability.RestoreGapRepository;
+import com.jitrace.app.consumer.message.OwnersRecordsLostEvent;
 import com.jitrace.app.leaving.OrganisationClosureService;
 import com.jitrace.app.organisation.account.AccountService;
+import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.OrganisationRepository;
 import com.jitrace.app.organisation.tenancy.StartRefusedException;
+import com.jitrace.app.text.MinuteFormat;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -26,7 +31,6 @@ public class RestoreFinisher {
     private final Databases databases;
     private final AccountService accountService;
     private final RestoreNumberSkipper restoreNumberSkipper;
-    private final RestoreRecorder restoreRecorder;
     private final Clock clock;
     private final LaterBlockReplayer laterBlockReplayer;
     private final RestoreGapRepository restoreGapRepository;
@@ -34,31 +38,38 @@ public class RestoreFinisher {
     private final SuspendedAccessRepository suspendedAccessRepository;
     private final RestoreRepository restoreRepository;
     private final OrganisationRepository organisationRepository;
+    private final SecurityLog log;
+    private final EventPublisher eventPublisher;
+    private final LostEntryRecorder lostEntryRecorder;
 
     @Inject
     RestoreFinisher(
             Databases databases,
             AccountService accountService,
             RestoreNumberSkipper restoreNumberSkipper,
-            RestoreRecorder restoreRecorder,
             Clock clock,
             LaterBlockReplayer laterBlockReplayer,
             RestoreGapRepository restoreGapRepository,
             RestoredSessionAndLinkRevoker restoredSessionAndLinkRevoker,
             SuspendedAccessRepository suspendedAccessRepository,
             RestoreRepository restoreRepository,
-            OrganisationRepository organisationRepository) {
+            OrganisationRepository organisationRepository,
+            SecurityLog log,
+            EventPublisher eventPublisher,
+            LostEntryRecorder lostEntryRecorder) {
         this.organisationRepository = organisationRepository;
         this.laterBlockReplayer = laterBlockReplayer;
         this.databases = databases;
         this.accountService = accountService;
         this.restoreNumberSkipper = restoreNumberSkipper;
-        this.restoreRecorder = restoreRecorder;
         this.clock = clock;
         this.restoreGapRepository = restoreGapRepository;
         this.restoredSessionAndLinkRevoker = restoredSessionAndLinkRevoker;
         this.suspendedAccessRepository = suspendedAccessRepository;
         this.restoreRepository = restoreRepository;
+        this.log = log;
+        this.eventPublisher = eventPublisher;
+        this.lostEntryRecorder = lostEntryRecorder;
     }
 
     /** Throws {@link StartRefusedException} if an organisation's database fails, because its revoked access would work again. */
@@ -130,7 +141,7 @@ public class RestoreFinisher {
                 databases.readOnlyControl(() -> organisationRepository.organisationsByParty(organisation));
         long now = clock.millis();
         databases.inTransaction(organisation, () -> {
-            if (restoreRecorder.record(organisation, restore, owners, gap)) {
+            if (record(organisation, restore, owners, gap)) {
                 restoredSessionAndLinkRevoker.inOwnDatabase(now);
 
                 suspended(restore)
@@ -143,5 +154,21 @@ public class RestoreFinisher {
 
     private static Stream<SuspendedAccessKind> suspended(PendingRestore restore) {
         return restore.suspends() ? Stream.of(SuspendedAccessKind.values()) : Stream.empty();
+    }
+
+    /** Writes the restore into the organisation's own database. Returns false if an interrupted start or another web node has written it. */
+    private boolean record(
+            OrganisationId organisation, PendingRestore restore, Map<String, String> owners, RestoreDataGap gap) {
+        if (restoreRepository.lockReview(restore.restoredAt())) {
+            return false;
+        }
+        restoreRepository.insertReview(restore);
+        log.recordOfInstallation(SecurityEvent.Kind.RESTORED, MinuteFormat.of(restore.backupAt()));
+        eventPublisher.publish(new InstallationRestoredEvent(restore.backupAt(), restore.restoredAt()));
+        if (gap.losesEntries()) {
+            eventPublisher.publish(new OwnersRecordsLostEvent(restore.restoredAt()));
+        }
+        lostEntryRecorder.takeIn(organisation, restore, owners, gap);
+        return true;
     }
 }

@@ -1,6 +1,9 @@
 package com.jitrace.app.start;
 
+import com.jitrace.app.consumer.availability.ScanVerdictService;
+import com.jitrace.app.organisation.key.MasterKeyRotation;
 import com.jitrace.app.organisation.tenancy.PublicAddressGuard;
+import com.jitrace.app.restore.RestoreFinisher;
 import com.jitrace.app.text.Languages;
 import com.jitrace.app.web.monitoring.MonitoringServer;
 import com.jitrace.chain.gateway.ChainGateway;
@@ -22,8 +25,10 @@ class NodeStartup {
     private final ChainGateway chain;
     private final MonitoringServer monitoringServer;
     private final DatabaseStartup databaseStartup;
-    private final RestoreAndKeyChangeFinisher restoreAndKeyChangeFinisher;
     private final PublicAddressGuard publicAddressGuard;
+    private final MasterKeyRotation masterKeyRotation;
+    private final RestoreFinisher restoreFinisher;
+    private final ScanVerdictService scanVerdictService;
 
     @Inject
     NodeStartup(
@@ -31,14 +36,18 @@ class NodeStartup {
             ChainGateway chain,
             MonitoringServer monitoringServer,
             DatabaseStartup databaseStartup,
-            RestoreAndKeyChangeFinisher restoreAndKeyChangeFinisher,
-            PublicAddressGuard publicAddressGuard) {
+            PublicAddressGuard publicAddressGuard,
+            MasterKeyRotation masterKeyRotation,
+            RestoreFinisher restoreFinisher,
+            ScanVerdictService scanVerdictService) {
         this.settings = settings;
         this.chain = chain;
         this.monitoringServer = monitoringServer;
         this.databaseStartup = databaseStartup;
-        this.restoreAndKeyChangeFinisher = restoreAndKeyChangeFinisher;
         this.publicAddressGuard = publicAddressGuard;
+        this.masterKeyRotation = masterKeyRotation;
+        this.restoreFinisher = restoreFinisher;
+        this.scanVerdictService = scanVerdictService;
     }
 
     void prepare() {
@@ -52,7 +61,7 @@ class NodeStartup {
         databaseStartup.prepare();
         publicAddressGuard.check(
                 settings.loopback() ? Optional.empty() : Optional.of(settings.baseUrl()), settings.movedFrom());
-        restoreAndKeyChangeFinisher.finish();
+        finishRestoreAndKeyChange();
     }
 
     private void openMonitoring(InetSocketAddress address) {
@@ -64,5 +73,12 @@ class NodeStartup {
             throw new UncheckedIOException(
                     "the address for monitors cannot be opened (JITRACE_MONITORING): " + address, e);
         }
+    }
+
+    /** Does what the commands {@code replace-key} and {@code restore} leave to the next start, which has the newest tables. */
+    private void finishRestoreAndKeyChange() {
+        masterKeyRotation.finish(settings.kekFile());
+        restoreFinisher.finish();
+        scanVerdictService.readRestores();
     }
 }

@@ -1,16 +1,19 @@
 package com.jitrace.app.exchange.webhook;
 
+import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.background.BackgroundWork;
 import com.jitrace.app.organisation.background.NextWorkTurn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkTurn;
 import com.jitrace.app.organisation.event.EventLog;
 import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.grantor.AccessGrantorValidityQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,34 +32,37 @@ class WebhookWorker implements BackgroundWork {
     private final Set<String> running = ConcurrentHashMap.newKeySet();
     private final Databases databases;
     private final EventLog eventLog;
-    private final WebhookAccessChecker webhookAccessChecker;
     private final WebhookMessageSender webhookMessageSender;
     private final Clock clock;
     private final DueWebhookTask dueWebhookTask;
     private final RandomGenerator random;
     private final WebhookMessageRepository webhookMessageRepository;
     private final WebhookRepository webhookRepository;
+    private final AccountService accountService;
+    private final AccessGrantorValidityQueries accessGrantorValidityQueries;
 
     @Inject
     WebhookWorker(
             Databases databases,
             EventLog eventLog,
-            WebhookAccessChecker webhookAccessChecker,
             WebhookMessageSender webhookMessageSender,
             Clock clock,
             DueWebhookTask dueWebhookTask,
             RandomGenerator random,
             WebhookMessageRepository webhookMessageRepository,
-            WebhookRepository webhookRepository) {
+            WebhookRepository webhookRepository,
+            AccountService accountService,
+            AccessGrantorValidityQueries accessGrantorValidityQueries) {
         this.databases = databases;
         this.eventLog = eventLog;
-        this.webhookAccessChecker = webhookAccessChecker;
         this.webhookMessageSender = webhookMessageSender;
         this.clock = clock;
         this.dueWebhookTask = dueWebhookTask;
         this.random = random;
         this.webhookMessageRepository = webhookMessageRepository;
         this.webhookRepository = webhookRepository;
+        this.accountService = accountService;
+        this.accessGrantorValidityQueries = accessGrantorValidityQueries;
     }
 
     @Override
@@ -96,7 +102,7 @@ class WebhookWorker implements BackgroundWork {
         databases
                 .readOnly(organisation, () -> webhookRepository.find(id).map(WebhookEntity::snapshot))
                 .ifPresent(webhook -> {
-                    if (!webhookAccessChecker.hold(webhook)) {
+                    if (!mayGetData(webhook)) {
                         ifUnchanged(
                                 organisation,
                                 webhook,
@@ -130,5 +136,14 @@ class WebhookWorker implements BackgroundWork {
                     .ifPresent(change);
             return true;
         });
+    }
+
+    /** Decides before each message whether the webhook may still get the organisation's data. */
+    private boolean mayGetData(Webhook webhook) {
+        return accountService
+                        .standing(webhook.grantor().accountId())
+                        .filter(state -> !Collections.disjoint(state.who().roles(), WebhookService.ROLES))
+                        .isPresent()
+                && accessGrantorValidityQueries.holdsWithValidKey(webhook.grantor());
     }
 }

@@ -4,12 +4,18 @@ import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.job.Job;
+import com.jitrace.app.organisation.job.JobRequest;
+import com.jitrace.app.organisation.job.JobService;
+import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.suspension.BrandSuspension;
 import com.jitrace.app.organisation.suspension.SuspensionQueries;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Clock;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -22,29 +28,35 @@ public class QuotaReservation {
 
     private final CodeQuotaCalculator codeQuotaCalculator;
     private final ReadModelQueries readModelQueries;
-    private final CodeIssueStarter codeIssueStarter;
     private final ProductRepository productRepository;
     private final CodeBatchRepository codeBatchRepository;
     private final CodeQuotaRepository codeQuotaRepository;
     private final SuspensionQueries suspensionQueries;
+    private final JobService jobService;
+    private final Keyring keyring;
+    private final Clock clock;
 
     @Inject
     QuotaReservation(
             CodeQuotaCalculator codeQuotaCalculator,
             ReadModelQueries readModelQueries,
-            CodeIssueStarter codeIssueStarter,
             ProductRepository productRepository,
             CodeBatchRepository codeBatchRepository,
             CodeQuotaRepository codeQuotaRepository,
-            SuspensionQueries suspensionQueries) {
+            SuspensionQueries suspensionQueries,
+            JobService jobService,
+            Keyring keyring,
+            Clock clock) {
 
         this.codeQuotaCalculator = codeQuotaCalculator;
         this.readModelQueries = readModelQueries;
-        this.codeIssueStarter = codeIssueStarter;
         this.productRepository = productRepository;
         this.codeBatchRepository = codeBatchRepository;
         this.codeQuotaRepository = codeQuotaRepository;
         this.suspensionQueries = suspensionQueries;
+        this.jobService = jobService;
+        this.keyring = keyring;
+        this.clock = clock;
     }
 
     /**
@@ -66,13 +78,13 @@ public class QuotaReservation {
      * @param who user of the brand in whose name the codes are issued
      */
     public CodeOrderService.Order reserve(SignedInUser who, String ref, String productId, int count) {
-        return reserve(ref, productId, count, batch -> codeIssueStarter.start(who, batch));
+        return reserve(ref, productId, count, batch -> startIssue(who, batch));
     }
 
-    /** The same for a caller that sends the issue itself, by {@link CodeIssueJob}; its job may be "". */
+    /** Reserves the codes for a caller that sends the issue itself, by {@link CodeIssueJob}; its job may be "". */
     public CodeOrderService.Order reserveWithoutIssue(
             SignedInUser who, String ref, String productId, int count, String job) {
-        return reserve(ref, productId, count, batch -> codeIssueStarter.keep(who, batch, job));
+        return reserve(ref, productId, count, batch -> storeOrder(who, batch, job));
     }
 
     private CodeOrderService.Order reserve(
@@ -104,5 +116,21 @@ public class QuotaReservation {
                 count,
                 licence.get().id());
         return store.apply(batch);
+    }
+
+    private CodeOrderService.Ordered startIssue(SignedInUser who, CodeBatch batch) {
+        String ref = batch.ref();
+        Job job = jobService.startFor(
+                who, new JobRequest(CodeIssueJob.KIND, ref, CanonicalJson.EMPTY.with("batch", ref), batch.count()));
+        return storeOrder(who, batch, job.id());
+    }
+
+    /** Stores the order with the key of its batch. */
+    private CodeOrderService.Ordered storeOrder(SignedInUser who, CodeBatch batch, String job) {
+        String ref = batch.ref();
+        byte[] wrapped = keyring.wrapBatchKey(
+                who.organisation(), ref, keyring.derived(who.organisation()).batchKey(ref));
+        codeBatchRepository.insert(batch.ordered(job, wrapped, who.accountId(), clock.millis()));
+        return new CodeOrderService.Ordered(ref, job);
     }
 }

@@ -1,11 +1,14 @@
 package com.jitrace.app.goods.label;
 
+import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.code.LabelAddressFinder;
 import com.jitrace.app.goods.context.ProductLabelTextReader;
 import com.jitrace.app.goods.lot.LotRepository;
+import com.jitrace.app.goods.media.PictureService;
+import com.jitrace.app.label.LabelLogo;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -27,29 +30,32 @@ public class LabelPreviewService {
     private static final String SAMPLE_GTIN = "00000000000000";
 
     private final UnitOfWork unitOfWork;
-    private final BrandLogoReader brandLogoReader;
     private final LabelAddressFinder labelAddressFinder;
     private final ProductLabelTextReader productLabelTextReader;
     private final LotRepository lotRepository;
     private final ProductRepository productRepository;
     private final CodeBatchRepository codeBatchRepository;
+    private final BrandPresentationService brandPresentationService;
+    private final PictureService pictureService;
 
     @Inject
     LabelPreviewService(
             UnitOfWork unitOfWork,
-            BrandLogoReader brandLogoReader,
             LabelAddressFinder labelAddressFinder,
             ProductLabelTextReader productLabelTextReader,
             LotRepository lotRepository,
             ProductRepository productRepository,
-            CodeBatchRepository codeBatchRepository) {
+            CodeBatchRepository codeBatchRepository,
+            BrandPresentationService brandPresentationService,
+            PictureService pictureService) {
         this.unitOfWork = unitOfWork;
-        this.brandLogoReader = brandLogoReader;
         this.labelAddressFinder = labelAddressFinder;
         this.productLabelTextReader = productLabelTextReader;
         this.lotRepository = lotRepository;
         this.productRepository = productRepository;
         this.codeBatchRepository = codeBatchRepository;
+        this.brandPresentationService = brandPresentationService;
+        this.pictureService = pictureService;
     }
 
     /** With a sample product and no lot. */
@@ -101,11 +107,18 @@ public class LabelPreviewService {
                 design,
                 new LabelCommonData(
                         who.organisationName(),
-                        brandLogoReader.of(who.organisation()),
+                        logoOf(who.organisation()),
                         product,
                         gtin,
                         lot,
                         packLines,
                         labelAddressFinder.of(who.organisation())));
+    }
+
+    private Optional<LabelLogo> logoOf(OrganisationId brand) {
+        return Optional.of(brandPresentationService.look(brand).logo())
+                .filter(hash -> !hash.isEmpty())
+                .flatMap(hash -> pictureService.small(brand, hash))
+                .map(LabelLogo::new);
     }
 }
