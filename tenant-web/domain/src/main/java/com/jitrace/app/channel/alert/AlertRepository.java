@@ -53,15 +53,6 @@ public class AlertRepository {
         return where(Sql.of("a.ref = ? AND a.item_index = ? ORDER BY a.id DESC", ref, index));
     }
 
-    /** A query for the items of a batch whose codes an open alert doubts that is not weak, or that a person has taken. */
-    public static Sql doubtedItems(String ref) {
-        return Sql.of(
-                "SELECT item_index FROM alert WHERE ref = ? AND item_index >= 0 AND closed_as = 0 AND strength > 0 UNION ALL"
-                        + " SELECT c.item_index FROM alert_code c JOIN alert a ON a.id = c.alert_id WHERE c.ref = ? AND a.closed_as = 0 AND (a.strength > 0 OR a.assignee <> '')",
-                ref,
-                ref);
-    }
-
     /** Notes that an alert about several items doubts the code of this one. */
     public void addCode(long id, String ref, int index) {
         Sql.of(
@@ -90,23 +81,6 @@ public class AlertRepository {
                         openedUntil,
                         rowsMax)
                 .list(session, row -> row.getLong("id"));
-    }
-
-    /** The rows {@code partner, decided_at} with the time at which a person last decided such an alert. */
-    public static Sql lastDecisions(AlertKind kind) {
-        return Sql.of(
-                "SELECT partner, MAX(changed_at) AS decided_at FROM alert WHERE kind = ? AND decision NOT IN ('', ?) GROUP BY partner",
-                kind.name(),
-                Alert.ENDED);
-    }
-
-    /** A query for the partners that an alert of this kind names, if it is open or was changed since this time and not dismissed. */
-    public static Sql accusedPartners(List<AlertKind> kinds, long since) {
-        return Sql.of(
-                "SELECT DISTINCT partner FROM alert WHERE kind IN (?) AND partner <> '' AND (closed_as = 0 OR changed_at >= ? AND decision NOT IN (?))",
-                kinds.stream().map(AlertKind::name).toList(),
-                since,
-                List.of(Alert.ENDED, "EXPLAINED"));
     }
 
     /** The open alerts that name one of these partners, strongest first. An alert that withholds its partner is not among them. */

@@ -7,10 +7,8 @@ import com.jitrace.app.consumer.scananalysis.CheckSightingRepository;
 import com.jitrace.app.consumer.scananalysis.DiversionDestinationQueries;
 import com.jitrace.app.goods.arrival.DeliveryStateQueries;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
-import com.jitrace.app.goods.transport.TransportedGoodsRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.hold.HeldGoodsSaleQueries;
-import com.jitrace.app.supply.hold.StoppedSaleRepository;
 import com.jitrace.app.sync.readmodel.PartnerStockQueries;
 import com.jitrace.app.sync.readmodel.ReturnByNonSellerQueries;
 import com.jitrace.app.sync.readmodel.StockQueries;
@@ -53,9 +51,8 @@ class AlertItemRangeQueries {
             case LOST_GOODS_RECORDED ->
                 StockQueries.handledAmong(GoodsMarkRepository.lostItems(Long.parseLong(finding.subject())));
             case HELD_GOODS_SOLD -> HeldGoodsSaleQueries.ofHold(finding.subject());
-            case STOPPED_GOODS_SOLD ->
-                StoppedSaleRepository.itemsOf(finding.subject().split(" ", 2)[0], goods.ref());
-            case TEST_PURCHASE, SHOP_VISIT -> SellerVisitItemRepository.of(alert);
+            case STOPPED_GOODS_SOLD -> soldWhileStopped(finding.subject().split(" ", 2)[0], goods.ref());
+            case TEST_PURCHASE, SHOP_VISIT -> seenAtSeller(alert);
             case MISSING_GOODS_CHECKED -> sighted(CheckConcern.MISSING, ofLot(finding));
             case ENDED_PARTNER -> sighted(CheckConcern.ENDED_PARTNER, ofLot(finding));
             case UNRELEASED_GOODS_CHECKED -> sighted(CheckConcern.NOT_RELEASED, Sql.of("ref = ?", goods.ref()));
@@ -66,8 +63,8 @@ class AlertItemRangeQueries {
                         finding.partner(),
                         goods.ref());
             case FOREIGN_RETURN -> ReturnByNonSellerQueries.of(finding.partner(), goods.ref());
-            case PARTNER_REPORT -> PartnerGoodsReportRepository.itemsOf(finding);
-            case IMPLAUSIBLE_WAY -> TransportedGoodsRepository.goodsOf(finding.subject());
+            case PARTNER_REPORT -> reportedByPartner(finding);
+            case IMPLAUSIBLE_WAY -> ofTransport(finding.subject());
             case NOT_ARRIVED ->
                 Sql.of(
                         "SELECT ref, first_index, last_index, '' AS places, receiver AS holder FROM delivery_report"
@@ -127,5 +124,36 @@ class AlertItemRangeQueries {
                         + " WHERE concern = ? AND ? GROUP BY ref, item_index, holder",
                 concern.name(),
                 goods);
+    }
+
+    private static Sql reportedByPartner(AlertFinding finding) {
+        return Sql.of(
+                "SELECT DISTINCT ref, item_index AS first_index, item_index AS last_index, '' AS places, ? AS holder FROM partner_goods_report"
+                        + " WHERE subject = ? AND item_index >= 0",
+                finding.partner(),
+                finding.subject());
+    }
+
+    private static Sql seenAtSeller(Alert alert) {
+        return Sql.of(
+                "SELECT ref, item_index AS first_index, item_index AS last_index, ? AS places, holder FROM case_item WHERE alert_id = ?",
+                String.join(" ", alert.finding().extent().places()),
+                alert.id());
+    }
+
+    /** The rows {@code ref, first_index, last_index, places, holder} of a transport's goods. */
+    private static Sql ofTransport(String id) {
+        return Sql.of(
+                "SELECT i.ref, i.first_index, i.last_index, t.received_in AS places, t.sender AS holder FROM transport t"
+                        + " JOIN transport_item i ON i.transport_id = t.id WHERE t.id = ?",
+                id);
+    }
+
+    /** A query with the columns ref, first_index, last_index, places and holder. */
+    private static Sql soldWhileStopped(String seller, String ref) {
+        return Sql.of(
+                "SELECT ref, first_index, last_index, region AS places, seller AS holder FROM stopped_sale WHERE ref = ? AND seller = ?",
+                ref,
+                seller);
     }
 }

@@ -173,9 +173,7 @@ public record CaseFactQueries(
     }
 
     private Sql stretches() {
-        return decidedCaseRepository.hasAllItems(alert)
-                ? decidedCaseRepository.stretches(alert)
-                : alertRangeQueries.of(alert, now);
+        return decidedCaseRepository.hasAllItems(alert) ? decidedStretches(alert) : alertRangeQueries.of(alert, now);
     }
 
     /** Holds what each {@link CaseFactQueries} needs, so that its callers do not. */
@@ -230,5 +228,10 @@ public record CaseFactQueries(
                             ref,
                             index));
         }
+    }
+
+    /** A query with the columns ref, first_index and last_index. */
+    private static Sql decidedStretches(Alert alert) {
+        return Sql.of("SELECT ref, first_index, last_index FROM decided_case_item WHERE alert_id = ?", alert.id());
     }
 }

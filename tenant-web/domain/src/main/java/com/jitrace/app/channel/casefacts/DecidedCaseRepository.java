@@ -119,11 +119,6 @@ public class DecidedCaseRepository {
                                 row.getInt("total")));
     }
 
-    /** A query with the columns ref, first_index and last_index. */
-    Sql stretches(Alert alert) {
-        return Sql.of("SELECT ref, first_index, last_index FROM decided_case_item WHERE alert_id = ?", alert.id());
-    }
-
     boolean hasPending() {
         return Sql.of("SELECT EXISTS (SELECT 1 FROM decided_case WHERE state = 'PENDING')")
                         .number(session)

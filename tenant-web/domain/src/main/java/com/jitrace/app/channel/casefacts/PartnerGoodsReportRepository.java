@@ -44,12 +44,4 @@ public class PartnerGoodsReportRepository {
                 .list(session, row -> new AlertFinding.Extent(row.getInt("items"), row.getInt("times"), List.of()))
                 .getFirst();
     }
-
-    static Sql itemsOf(AlertFinding finding) {
-        return Sql.of(
-                "SELECT DISTINCT ref, item_index AS first_index, item_index AS last_index, '' AS places, ? AS holder FROM partner_goods_report"
-                        + " WHERE subject = ? AND item_index >= 0",
-                finding.partner(),
-                finding.subject());
-    }
 }

@@ -1,6 +1,5 @@
 package com.jitrace.app.channel.casefacts;
 
-import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
@@ -43,12 +42,5 @@ public class SellerVisitItemRepository {
                                 alert, item.ref(), item.index(), item.way().holder()))
                         .toList(),
                 "");
-    }
-
-    static Sql of(Alert alert) {
-        return Sql.of(
-                "SELECT ref, item_index AS first_index, item_index AS last_index, ? AS places, holder FROM case_item WHERE alert_id = ?",
-                String.join(" ", alert.finding().extent().places()),
-                alert.id());
     }
 }

@@ -11,7 +11,6 @@ import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
-import com.jitrace.app.supply.hold.HeldGoodsSaleQueries;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartnerStockQueries;
 import com.jitrace.app.sync.readmodel.ReturnByNonSellerQueries;
@@ -120,9 +119,9 @@ class AlertDetectionQueries {
 
     long nextReviewAt() {
         Sql firstCause = Sql.of(
-                "SELECT IF(EXISTS (SELECT 1 FROM alert WHERE closed_as = 0) OR EXISTS (?) OR EXISTS (?), 0, (SELECT COALESCE(MIN(due), ?) FROM (?) h))",
+                "SELECT IF(EXISTS (SELECT 1 FROM alert WHERE closed_as = 0) OR EXISTS (?)"
+                        + " OR EXISTS (SELECT 1 FROM part_hold WHERE lifted_at = 0), 0, (SELECT COALESCE(MIN(due), ?) FROM (?) h))",
                 GoodsMarkRepository.lostItems(),
-                HeldGoodsSaleQueries.anyHold(),
                 ScheduledTask.NEVER,
                 PartnerStockQueries.expectedGoods());
         return firstCause.number(session);
@@ -146,8 +145,16 @@ class AlertDetectionQueries {
                   WHERE d.ref = h.ref AND d.receiver = h.addressee AND d.ended = '' AND d.kind = 'MISSING')
                 GROUP BY h.addressee""",
                         PartnerStockQueries.expectedGoods(),
-                        AlertRepository.lastDecisions(AlertKind.LATE_SHIPMENT),
+                        lastDecisions(AlertKind.LATE_SHIPMENT),
                         DeliveryStateQueries.conditions("h", now).isLate())
                 .list(session, LateGoods.class);
+    }
+
+    /** The rows {@code partner, decided_at} with the time at which a person last decided such an alert. */
+    private static Sql lastDecisions(AlertKind kind) {
+        return Sql.of(
+                "SELECT partner, MAX(changed_at) AS decided_at FROM alert WHERE kind = ? AND decision NOT IN ('', ?) GROUP BY partner",
+                kind.name(),
+                Alert.ENDED);
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.channel.flow;
 
+import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertKind;
-import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.consumer.scananalysis.CheckConcern;
 import com.jitrace.app.consumer.scananalysis.CheckSightingRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -51,7 +51,7 @@ public class DivertedItemQueries {
      * the country count only when they have raised an alert.
      */
     static Sql isSuspected(Session session, long firstDay) {
-        List<String> accused = AlertRepository.accusedPartners(
+        List<String> accused = accusedPartners(
                         List.of(AlertKind.DIVERSION, AlertKind.SOLD_OUTSIDE_TERRITORY),
                         Duration.ofDays(firstDay).toMillis())
                 .texts(session);
@@ -60,5 +60,14 @@ public class DivertedItemQueries {
                         + CheckSightingRepository.CASE_OR_ITEM + ", NULL)) >= ? OR holder IN (?))",
                 SUSPECTED_FROM_TRIPS_ABROAD,
                 accused);
+    }
+
+    /** A query for the partners that an alert of this kind names, if it is open or was changed since this time and not dismissed. */
+    private static Sql accusedPartners(List<AlertKind> kinds, long since) {
+        return Sql.of(
+                "SELECT DISTINCT partner FROM alert WHERE kind IN (?) AND partner <> '' AND (closed_as = 0 OR changed_at >= ? AND decision NOT IN (?))",
+                kinds.stream().map(AlertKind::name).toList(),
+                since,
+                List.of(Alert.ENDED, "EXPLAINED"));
     }
 }

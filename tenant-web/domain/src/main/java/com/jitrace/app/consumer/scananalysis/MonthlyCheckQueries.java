@@ -3,10 +3,8 @@ package com.jitrace.app.consumer.scananalysis;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
-import java.util.stream.LongStream;
 import org.hibernate.Session;
 
 /** Counts a month's checks and checked items. */
@@ -18,26 +16,6 @@ public class MonthlyCheckQueries {
     @Inject
     MonthlyCheckQueries(Session session) {
         this.session = session;
-    }
-
-    /**
-     * The rows {@code own_day, ref, item_index, place, checks} of these days since 1970, and of some beside them. Days are those of UTC, except that a
-     * check has the month in which it was made in the brand's zone.
-     */
-    public static Sql byOwnDay(long first, long last) {
-        return Sql.of(
-                """
-                SELECT epoch_day AS own_day, ref, item_index, place, checks - in_other_month AS checks FROM item_check_day
-                WHERE epoch_day BETWEEN ? AND ? AND checks > in_other_month
-                UNION ALL SELECT epoch_day + IF(DAYOFMONTH(DATE '1970-01-01' + INTERVAL epoch_day DAY) = 1, -1, 1), ref, item_index, place, in_other_month
-                FROM item_check_day WHERE epoch_day IN (?) AND in_other_month > 0""",
-                first,
-                last + 1,
-                LongStream.rangeClosed(first - 1, last + 1)
-                        .filter(day -> LocalDate.ofEpochDay(day).getDayOfMonth() == 1
-                                || LocalDate.ofEpochDay(day + 1).getDayOfMonth() == 1)
-                        .boxed()
-                        .toList());
     }
 
     /** The name is a country, or "", for checks without a region. */

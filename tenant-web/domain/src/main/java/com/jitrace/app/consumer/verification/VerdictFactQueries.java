@@ -1,11 +1,8 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.geo.AreaHierarchy;
-import com.jitrace.app.goods.arrival.DeliveryConfirmationRepository;
 import com.jitrace.app.goods.catalogue.BrandPresentationRepository;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.delivery.MissingGoodsQueries;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.organisation.site.Site;
@@ -47,25 +44,24 @@ class VerdictFactQueries {
 
     CodeBatchDataPresenceFlags batchFlags(String ref, String productId) {
         return Sql.of(
-                        "SELECT ? AS any_missing, ? AS any_marked, EXISTS (?) AS any_doubted, ? AS any_supplied,"
-                                + " ? AS any_confirmed, ? AS territory_hidden, (?) AS home_countries",
-                        MissingGoodsQueries.anyOf(ref),
+                        """
+                        SELECT EXISTS (SELECT 1 FROM delivery_report WHERE ref = ? AND ended = '' AND kind = 'MISSING') AS any_missing,
+                          ? AS any_marked, EXISTS (?) AS any_doubted, ? AS any_supplied,
+                          EXISTS (SELECT 1 FROM delivery_confirmation WHERE ref = ?) AS any_confirmed, ? AS territory_hidden,
+                          (SELECT COALESCE(GROUP_CONCAT(DISTINCT LEFT(region, 2) SEPARATOR ' '), '') FROM site WHERE party = '' AND closed = 0) AS home_countries""",
+                        ref,
                         GoodsMarkRepository.anyOf(ref, productId),
-                        AlertRepository.doubtedItems(ref),
+                        doubtedItems(ref),
                         SupplyLinkRepository.anyOf(ref),
-                        DeliveryConfirmationRepository.anyOf(ref),
-                        BrandPresentationRepository.HIDES_TERRITORIES,
-                        SiteRepository.ownCountries())
+                        ref,
+                        BrandPresentationRepository.HIDES_TERRITORIES)
                 .list(session, CodeBatchDataPresenceFlags.class)
                 .getFirst();
     }
 
     boolean isDoubted(CodeBatchDataPresenceFlags flags, IssuedItem item) {
         return flags.anyDoubted()
-                && Sql.of(
-                                        "SELECT COUNT(*) FROM (?) d WHERE item_index = ?",
-                                        AlertRepository.doubtedItems(item.ref()),
-                                        item.index())
+                && Sql.of("SELECT COUNT(*) FROM (?) d WHERE item_index = ?", doubtedItems(item.ref()), item.index())
                                 .number(session)
                         > 0;
     }
@@ -113,5 +109,14 @@ class VerdictFactQueries {
                         AreaHierarchy.country(region) + "%",
                         partners),
                 onlineShopsMax);
+    }
+
+    /** A query for the items of a batch whose codes an open alert doubts that is not weak, or that a person has taken. */
+    private static Sql doubtedItems(String ref) {
+        return Sql.of(
+                "SELECT item_index FROM alert WHERE ref = ? AND item_index >= 0 AND closed_as = 0 AND strength > 0 UNION ALL"
+                        + " SELECT c.item_index FROM alert_code c JOIN alert a ON a.id = c.alert_id WHERE c.ref = ? AND a.closed_as = 0 AND (a.strength > 0 OR a.assignee <> '')",
+                ref,
+                ref);
     }
 }

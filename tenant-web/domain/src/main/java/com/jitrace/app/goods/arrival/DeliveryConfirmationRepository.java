@@ -23,11 +23,6 @@ public class DeliveryConfirmationRepository {
         this.session = session;
     }
 
-    /** The condition that it has confirmed any goods of this batch. */
-    public static Sql anyOf(String ref) {
-        return Sql.of("EXISTS (SELECT 1 FROM delivery_confirmation WHERE ref = ?)", ref);
-    }
-
     /** When it last confirmed goods of a batch that are on this way, in milliseconds since 1970; 0 if never. */
     public long confirmedAt(String ref, ItemState.Custody way) {
         return cache.get(

@@ -1,7 +1,6 @@
 package com.jitrace.app.goods.arrival;
 
 import com.jitrace.app.geo.AreaHierarchy;
-import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.StockQueries;
 import jakarta.enterprise.context.Dependent;
@@ -25,7 +24,8 @@ public class DeliveryStateQueries {
     /** The one table that {@linkplain #prepared prepared} conditions read. */
     public static final String CONFIRMATIONS = "delivery_confirmation";
 
-    private static final Sql SILENT = PartnershipRepository.silentUnless(StockQueries.hasHeldGoods("p.party_id"));
+    private static final Sql SILENT = Sql.of(
+            "SELECT p.party_id FROM partner p WHERE (p.silent OR NOT ?)", StockQueries.hasHeldGoods("p.party_id"));
 
     private static final Sql CONFIRMED = Sql.of("SELECT DISTINCT addressee FROM delivery_confirmation");
 

@@ -39,11 +39,6 @@ public class ProductRepository {
                 .texts(session);
     }
 
-    /** The rows {@code id, name, unit} of all products, also of withdrawn ones. */
-    public static Sql allNames() {
-        return Sql.of("SELECT id, name, unit FROM product");
-    }
-
     public Optional<Product> findByGtin(Gtin gtin) {
         return session.createQuery("from Product p where p.gtin = :gtin", Product.class)
                 .setParameter("gtin", gtin.value())
@@ -64,11 +59,6 @@ public class ProductRepository {
     int setRecordsUnsealing(String productId, boolean records) {
         return Sql.of("UPDATE product SET records_unsealing = ? WHERE id = ?", records, productId)
                 .update(session);
-    }
-
-    /** The rows {@code id, price_hundredths} of all products; the price is NULL for one that has none. */
-    public static Sql prices() {
-        return Sql.of("SELECT id, price_hundredths FROM product");
     }
 
     Optional<Price> price(String productId) {
@@ -168,7 +158,9 @@ public class ProductRepository {
 
     /** Also of withdrawn products. */
     public Map<String, String> namesById() {
-        return allNames().list(session, row -> Map.entry(row.getString("id"), row.getString("name"))).stream()
+        return Sql.of("SELECT id, name FROM product")
+                .list(session, row -> Map.entry(row.getString("id"), row.getString("name")))
+                .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 

@@ -1,6 +1,5 @@
 package com.jitrace.app.goods.delivery;
 
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -31,10 +30,5 @@ public class MissingGoodsQueries {
                         .stream()
                         .anyMatch(report ->
                                 ReportedPieceState.of(report.subject(), state).isOpen());
-    }
-
-    /** The condition that an open report names some item of the batch. */
-    public static Sql anyOf(String ref) {
-        return Sql.of("EXISTS (SELECT 1 FROM delivery_report WHERE ref = ? AND ended = '' AND kind = 'MISSING')", ref);
     }
 }

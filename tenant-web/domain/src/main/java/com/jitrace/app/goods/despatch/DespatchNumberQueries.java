@@ -1,7 +1,6 @@
 package com.jitrace.app.goods.despatch;
 
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
-import com.jitrace.app.organisation.listing.WordSearch;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -19,14 +18,6 @@ public class DespatchNumberQueries {
     DespatchNumberQueries(Session session, DespatchRepository despatchRepository) {
         this.session = session;
         this.despatchRepository = despatchRepository;
-    }
-
-    /** The rows {@code id, name, detail, is_exact} of the despatches whose number or orders contain each word, newest first. */
-    public static Sql containing(String text) {
-        return Sql.of(
-                "SELECT id, number AS name, REPLACE(orders, ?, ', ') AS detail, FALSE AS is_exact FROM despatch WHERE ? ORDER BY changed_at DESC",
-                "\n",
-                WordSearch.of(text).in("number, orders"));
     }
 
     /** The order that the papers of this entry's shipment name, or "". */

@@ -1,15 +1,12 @@
 package com.jitrace.app.goods.transport;
 
-import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.projection.EntryCertifiedEvent;
 import com.jitrace.app.sync.readmodel.StockQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import java.util.Collection;
 import java.util.List;
-import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** The goods of a brand's transports, and the shipments that they come from, in the caller's transaction on its database. */
@@ -34,28 +31,6 @@ public class TransportedGoodsRepository {
     @Inject
     TransportedGoodsRepository(Session session) {
         this.session = session;
-    }
-
-    /** The rows {@code ref, first_index, last_index, places, holder} of a transport's goods. */
-    public static Sql goodsOf(String id) {
-        return Sql.of(
-                "SELECT i.ref, i.first_index, i.last_index, t.received_in AS places, t.sender AS holder FROM transport t"
-                        + " JOIN transport_item i ON i.transport_id = t.id WHERE t.id = ?",
-                id);
-    }
-
-    /** The condition for transports that have any of these items or units. */
-    static Sql carrying(ItemSet items, Collection<String> units) {
-        List<Sql> ranges = Stream.concat(
-                        Stream.of(Sql.of("unit IN (?)", units)),
-                        items.stretches().stream()
-                                .map(some -> Sql.of(
-                                        "ref = ? AND first_index <= ? AND last_index >= ?",
-                                        some.ref(),
-                                        some.span().last(),
-                                        some.span().first())))
-                .toList();
-        return Sql.of("id IN (SELECT transport_id FROM transport_item WHERE ?)", Sql.joined(" OR ", ranges));
     }
 
     /** Locks the shipments; false if another transport has taken one of them meanwhile. */

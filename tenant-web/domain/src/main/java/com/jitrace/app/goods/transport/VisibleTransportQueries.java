@@ -13,6 +13,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +62,7 @@ public class VisibleTransportQueries {
 
     /** The newest ones that have any of these items. */
     List<VisibleTransport> carrying(ItemSet items, int rowsMax) {
-        return where(TransportedGoodsRepository.carrying(items, List.of()), rowsMax);
+        return where(carrying(items, List.of()), rowsMax);
     }
 
     /** The newest ones that carry the load and had not ended by this time. */
@@ -71,7 +72,7 @@ public class VisibleTransportQueries {
                         "ends_at >= ? AND (tracking_number IN (?) OR ?)",
                         time,
                         load.trackingNumbers(),
-                        TransportedGoodsRepository.carrying(load.items(), load.units())),
+                        carrying(load.items(), load.units())),
                 rowsMax);
     }
 
@@ -166,5 +167,19 @@ public class VisibleTransportQueries {
                                 .first(session, row -> new OrganisationId(row.getString("brand_id")))));
         found.ifPresent(brand -> brands.put(id, brand));
         return found;
+    }
+
+    /** The condition for transports that have any of these items or units. */
+    private static Sql carrying(ItemSet items, Collection<String> units) {
+        List<Sql> ranges = Stream.concat(
+                        Stream.of(Sql.of("unit IN (?)", units)),
+                        items.stretches().stream()
+                                .map(some -> Sql.of(
+                                        "ref = ? AND first_index <= ? AND last_index >= ?",
+                                        some.ref(),
+                                        some.span().last(),
+                                        some.span().first())))
+                .toList();
+        return Sql.of("id IN (SELECT transport_id FROM transport_item WHERE ?)", Sql.joined(" OR ", ranges));
     }
 }

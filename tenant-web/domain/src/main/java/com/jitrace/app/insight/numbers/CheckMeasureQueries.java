@@ -1,6 +1,5 @@
 package com.jitrace.app.insight.numbers;
 
-import com.jitrace.app.consumer.scananalysis.MonthlyCheckQueries;
 import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -20,6 +19,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.hibernate.Session;
 
 /** Reads how often a brand's items were checked, and how many of them. A check counts for the party that now holds the item, or has sold it. */
@@ -75,7 +75,7 @@ class CheckMeasureQueries {
         return Sql.of(
                 "SELECT ? AS name, ref, item_index, checks FROM (?) d JOIN (?) b USING (ref) WHERE LEAST(own_day, ?) BETWEEN ? AND ? AND ? AND ?",
                 name,
-                MonthlyCheckQueries.byOwnDay(first, last),
+                byOwnDay(first, last),
                 StockQueries.productsOfBatches(),
                 today,
                 first,
@@ -138,5 +138,25 @@ class CheckMeasureQueries {
 
     private static Measures measures(long checks, long items) {
         return new Measures(Map.of(Measure.CHECKS, checks, Measure.CHECKED, items));
+    }
+
+    /**
+     * The rows {@code own_day, ref, item_index, place, checks} of these days since 1970, and of some beside them. Days are those of UTC, except that a
+     * check has the month in which it was made in the brand's zone.
+     */
+    private static Sql byOwnDay(long first, long last) {
+        return Sql.of(
+                """
+                SELECT epoch_day AS own_day, ref, item_index, place, checks - in_other_month AS checks FROM item_check_day
+                WHERE epoch_day BETWEEN ? AND ? AND checks > in_other_month
+                UNION ALL SELECT epoch_day + IF(DAYOFMONTH(DATE '1970-01-01' + INTERVAL epoch_day DAY) = 1, -1, 1), ref, item_index, place, in_other_month
+                FROM item_check_day WHERE epoch_day IN (?) AND in_other_month > 0""",
+                first,
+                last + 1,
+                LongStream.rangeClosed(first - 1, last + 1)
+                        .filter(day -> LocalDate.ofEpochDay(day).getDayOfMonth() == 1
+                                || LocalDate.ofEpochDay(day + 1).getDayOfMonth() == 1)
+                        .boxed()
+                        .toList());
     }
 }

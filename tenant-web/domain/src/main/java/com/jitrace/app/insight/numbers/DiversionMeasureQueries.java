@@ -1,7 +1,6 @@
 package com.jitrace.app.insight.numbers;
 
 import com.jitrace.app.channel.flow.DivertedItemQueries;
-import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
@@ -38,11 +37,10 @@ class DiversionMeasureQueries {
         Sql items = divertedItemQueries.items(last);
         UnaryOperator<String> naming = selection.naming();
         return Sql.of(
-                        "SELECT ? AS name, COUNT(*) AS items, COALESCE(SUM(price_hundredths), 0) AS worth FROM (?) s LEFT JOIN (?) p ON p.id = s.product_id"
+                        "SELECT ? AS name, COUNT(*) AS items, COALESCE(SUM(price_hundredths), 0) AS worth FROM (?) s LEFT JOIN (SELECT id, price_hundredths FROM product) p ON p.id = s.product_id"
                                 + " WHERE first_day BETWEEN ? AND ? AND ? AND ? GROUP BY 1",
                         name,
                         items,
-                        ProductRepository.prices(),
                         first,
                         last,
                         StockMeasureQueries.narrowed(selection, "holder"),

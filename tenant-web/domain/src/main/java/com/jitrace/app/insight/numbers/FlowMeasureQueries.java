@@ -1,7 +1,6 @@
 package com.jitrace.app.insight.numbers;
 
 import com.jitrace.app.goods.arrival.DeliveryStateQueries;
-import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.FlowAccount;
@@ -118,12 +117,11 @@ class FlowMeasureQueries {
                 "SELECT ? AS name, "
                         + (selection.needsPlaces() ? party + " AS party, place" : "'' AS party, '' AS place")
                         + ", ? AS kind, SUM(items) AS items, COALESCE(SUM(items * price_hundredths), 0) AS worth,"
-                        + " SUM(IF(price_hundredths IS NULL, items, 0)) AS unpriced FROM (?) f LEFT JOIN (?) p ON p.id = f.product_id"
+                        + " SUM(IF(price_hundredths IS NULL, items, 0)) AS unpriced FROM (?) f LEFT JOIN (SELECT id, price_hundredths FROM product) p ON p.id = f.product_id"
                         + " WHERE quarter_hour >= ? AND quarter_hour < ? AND ? AND ? GROUP BY 1, 2, 3, 4",
                 name,
                 kind,
                 GoodsSumQueries.flowsFollowedBy(selection.ownParties()),
-                ProductRepository.prices(),
                 period.quarterHour(period.first()),
                 period.quarterHour(period.last().plusDays(1)),
                 condition,

@@ -3,7 +3,6 @@ package com.jitrace.app.insight.search;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.ScannedLabelText;
-import com.jitrace.app.goods.despatch.DespatchNumberQueries;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
@@ -173,7 +172,7 @@ public class SearchQueries {
     private List<SearchMatch> despatches(String text) {
         return lacks(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER)
                 ? List.of()
-                : rows(SearchMatch.Kind.DESPATCH, DespatchNumberQueries.containing(text));
+                : rows(SearchMatch.Kind.DESPATCH, despatchesWith(text));
     }
 
     /** One word is in the lot's number, and the others may name its product. */
@@ -301,5 +300,13 @@ public class SearchQueries {
 
     private boolean lacks(Role... roles) {
         return Arrays.stream(roles).noneMatch(user.required()::has);
+    }
+
+    /** The rows {@code id, name, detail, is_exact} of the despatches whose number or orders contain each word, newest first. */
+    private static Sql despatchesWith(String text) {
+        return Sql.of(
+                "SELECT id, number AS name, REPLACE(orders, ?, ', ') AS detail, FALSE AS is_exact FROM despatch WHERE ? ORDER BY changed_at DESC",
+                "\n",
+                WordSearch.of(text).in("number, orders"));
     }
 }

@@ -1,6 +1,5 @@
 package com.jitrace.app.insight.stock;
 
-import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -137,7 +136,7 @@ public class GoodsNameQueries {
                 () -> cache.get(
                         OWN_PRODUCTS,
                         List.of(),
-                        () -> ProductRepository.allNames()
+                        () -> Sql.of("SELECT id, name, unit FROM product")
                                 .list(
                                         session,
                                         row -> new BatchProduct(
@@ -244,10 +243,5 @@ public class GoodsNameQueries {
     /** The groups of goods that it follows, as the table {@code h} with the columns of {@link GoodsSumQueries#followedBy}. */
     public Sql followedGoods() {
         return Sql.of("(?) h", GoodsSumQueries.followedBy(ownParties()));
-    }
-
-    /** The condition for those groups. */
-    public Sql followed() {
-        return GoodsSumQueries.isFollowedBy(ownParties());
     }
 }

@@ -44,11 +44,6 @@ public class PartnershipRepository {
         this.session = session;
     }
 
-    /** The parties that the brand has called silent, or for which this condition on {@code p.party_id} is false. */
-    public static Sql silentUnless(Sql records) {
-        return Sql.of("SELECT p.party_id FROM partner p WHERE (p.silent OR NOT ?)", records);
-    }
-
     /** Empty for the brand itself and for strangers. */
     public Optional<String> name(String party) {
         return Sql.of("SELECT name FROM partner WHERE party_id = ?", Sql.ascii(party))

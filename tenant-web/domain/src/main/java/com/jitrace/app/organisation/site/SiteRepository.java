@@ -130,12 +130,6 @@ public class SiteRepository {
                 .sums(session);
     }
 
-    /** A query for the countries of the organisation's own open sites, as one text with blanks between them. */
-    public static Sql ownCountries() {
-        return Sql.of(
-                "SELECT COALESCE(GROUP_CONCAT(DISTINCT LEFT(region, 2) SEPARATOR ' '), '') FROM site WHERE party = '' AND closed = 0");
-    }
-
     /** The id of each person's site, by the id of the account. */
     Map<String, String> siteIdsByAccount() {
         return Sql.of("SELECT account_id, site_id FROM site_staff")

@@ -13,7 +13,6 @@ import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,14 +123,6 @@ public class PassportVersionRepository {
                 ANY,
                 List.of(productId, names),
                 () -> exists(Sql.of("v.product_id = ? AND v.granularity IN (?)", productId, names)));
-    }
-
-    /** The rows {@code serial, ref, item_index} of the items whose newest version has one of these serials. */
-    public static Sql withSerials(Collection<String> serials) {
-        return Sql.of(
-                "SELECT serial, LEFT(subject, 5) AS ref, CAST(SUBSTRING(subject, 7) AS SIGNED) AS item_index FROM passport_version v WHERE serial IN (?)"
-                        + " AND NOT EXISTS (SELECT 1 FROM passport_version n WHERE n.subject = v.subject AND n.written_at > v.written_at)",
-                serials);
     }
 
     /** The pack of the product's passports, if it has any. */

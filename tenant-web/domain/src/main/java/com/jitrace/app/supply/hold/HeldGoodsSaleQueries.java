@@ -39,11 +39,6 @@ public class HeldGoodsSaleQueries {
         return under(Sql.of("h.id = ?", id));
     }
 
-    /** A query that has a row if any hold is in force. */
-    public static Sql anyHold() {
-        return Sql.of("SELECT 1 FROM part_hold WHERE lifted_at = 0");
-    }
-
     private static Sql under(Sql holds) {
         return StockQueries.soldAmong(Sql.of("""
                 SELECT h.id AS cause, h.target AS ref, h.first_index, h.last_index, h.placed_at AS since FROM part_hold h WHERE h.scope = 'items' AND ?

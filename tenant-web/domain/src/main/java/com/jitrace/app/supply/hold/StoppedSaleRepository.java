@@ -54,12 +54,4 @@ public class StoppedSaleRepository {
                         condition)
                 .list(session, StoppedSale.class);
     }
-
-    /** A query with the columns ref, first_index, last_index, places and holder. */
-    public static Sql itemsOf(String seller, String ref) {
-        return Sql.of(
-                "SELECT ref, first_index, last_index, region AS places, seller AS holder FROM stopped_sale WHERE ref = ? AND seller = ?",
-                ref,
-                seller);
-    }
 }

@@ -98,20 +98,6 @@ public class PartRepository {
                 .list();
     }
 
-    /** The rows {@code serial, ref, item_index} of the single parts whose makers gave them one of these serials. */
-    public static Sql withSerials(Collection<String> serials) {
-        return Sql.of(
-                "SELECT serial, ref, first_index AS item_index FROM part_record WHERE serial IN (?) AND first_index = last_index",
-                serials);
-    }
-
-    /** The rows {@code lot, ref, first_index, last_index} of the records that name a lot, without those that the chain refused. */
-    public static Sql withLots() {
-        return Sql.of("""
-                SELECT lot, ref, first_index, last_index FROM part_record r
-                WHERE lot <> '' AND NOT EXISTS (SELECT 1 FROM outbox o WHERE o.id = r.outbox_id AND o.state = 'REFUSED')""");
-    }
-
     /** The records of the lot that this part's record names: those of the same maker, part number and lot number. None if it names no lot. */
     public List<LotRange> lotAround(String ref, int index) {
         return Sql.of("""

@@ -20,7 +20,6 @@ import com.jitrace.app.supply.decision.GatePartStatus;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.app.supply.gate.ReceivingGate;
-import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.sync.readmodel.WhereaboutsQueries;
 import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
@@ -55,7 +54,7 @@ public class WaitingPartQueries {
     private static final Sql GOODS = Sql.of("IF(p.unit_id = '', CONCAT(p.ref, '/', p.item_index), p.unit_id)");
     private static final Sql WITH_LOTS = Sql.of(
             "receiving_part p JOIN (?) l ON l.ref = p.ref AND p.item_index BETWEEN l.first_index AND l.last_index",
-            PartRepository.withLots());
+            recordsWithLot());
     private static final String ROWS = """
         SELECT g.*, (SELECT name FROM product WHERE id = g.product) AS part,
                COALESCE((SELECT name FROM partner WHERE party_id = g.sender), '') AS supplier,
@@ -289,5 +288,12 @@ public class WaitingPartQueries {
         return codes.serial(index)
                 .map(PrintedSerial::text)
                 .orElseGet(() -> codes.code(index).value());
+    }
+
+    /** The rows {@code lot, ref, first_index, last_index} of the records that name a lot, without those that the chain refused. */
+    private static Sql recordsWithLot() {
+        return Sql.of("""
+                SELECT lot, ref, first_index, last_index FROM part_record r
+                WHERE lot <> '' AND NOT EXISTS (SELECT 1 FROM outbox o WHERE o.id = r.outbox_id AND o.state = 'REFUSED')""");
     }
 }

@@ -4,7 +4,6 @@ import com.jitrace.app.exchange.epcis.format.EpcisDocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.EntryFeedQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
@@ -178,10 +177,5 @@ public class EpcisEventRepository {
 
     public void setLastLeaf(long leaf) {
         Sql.of("UPDATE epcis_counter SET last_leaf = ?", leaf).execute(session);
-    }
-
-    /** A condition: the read model has records that are no events yet. */
-    public static Sql isBehindReadModel() {
-        return Sql.of("(SELECT last_leaf FROM epcis_counter) < ?", EntryFeedQueries.lastLeaf());
     }
 }

@@ -1,9 +1,9 @@
 package com.jitrace.app.exchange.epcis.subscription;
 
-import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.exchange.epcis.work.EpcisTaskDueTimeQueries;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.EntryFeedQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
@@ -13,9 +13,10 @@ import org.hibernate.Session;
 /** Reads and writes the table {@code epcis_subscription} in the open database. */
 @Dependent
 class EpcisSubscriptionRepository implements EpcisTaskDueTimeQueries {
+    /** A stream has work when there are new events, or when the read model has records that are no events yet. */
     private static final Sql HAS_WORK = Sql.of(
-            "(NOT s.streams OR s.last_event < (SELECT last_event FROM epcis_counter) OR ?)",
-            EpcisEventRepository.isBehindReadModel());
+            "(NOT s.streams OR s.last_event < (SELECT last_event FROM epcis_counter) OR (SELECT last_leaf FROM epcis_counter) < ?)",
+            EntryFeedQueries.lastLeaf());
 
     record Due(String id, String name, JsonObject query, JsonObject definition, String keyLine, long cursor, long at) {}
 

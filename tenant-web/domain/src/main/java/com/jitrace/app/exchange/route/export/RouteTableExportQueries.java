@@ -12,6 +12,7 @@ import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.EntryFeedQueries;
+import com.jitrace.app.sync.readmodel.GoodsSumQueries;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.WhereaboutsQueries;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -107,7 +108,7 @@ public class RouteTableExportQueries {
     /** The whole stock, unless it is as in the last file, whose hash the cursor is. */
     Optional<OutgoingFile.Next> stock(String cursor, String format) {
         Map<String, String> parties = goodsNameQueries.parties();
-        Sql followed = goodsNameQueries.followed();
+        Sql followed = GoodsSumQueries.isFollowedBy(goodsNameQueries.ownParties());
         List<BatchRow> held =
                 unitOfWork
                         .inTransaction(() -> whereaboutsQueries.releasedHoldings(followed, STOCK_ROWS_MAX + 1))
