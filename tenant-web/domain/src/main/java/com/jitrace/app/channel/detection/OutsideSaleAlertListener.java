@@ -75,8 +75,7 @@ class OutsideSaleAlertListener implements DomainEventListener {
     /** Returns the sellers. */
     private List<String> takeBack(EntryCertifiedEvent entry) {
         return entryContentQueries.itemsMovedBy(List.of(entry.entry())).stream()
-                .flatMap(items ->
-                        saleSightingRepository.takeBack(items.ref(), items.firstIndex(), items.lastIndex()).stream())
+                .flatMap(items -> saleSightingRepository.takeBack(items.ref(), items.first(), items.last()).stream())
                 .toList();
     }
 

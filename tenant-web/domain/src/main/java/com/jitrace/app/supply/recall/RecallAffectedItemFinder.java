@@ -7,6 +7,7 @@ import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.OpenedItem;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.RecallScope;
@@ -23,9 +24,6 @@ import java.util.stream.Collectors;
 
 /** Finds the items of a brand that a recall covers, in the brand's own read model. */
 final class RecallAffectedItemFinder {
-    /** Items first…last of a batch. */
-    private record Span(String ref, int first, int last) {}
-
     private final ReadModelQueries readModelQueries;
 
     private final RecallQueries recallQueries;
@@ -43,11 +41,11 @@ final class RecallAffectedItemFinder {
         RecallImpact effect = RecallImpact.NOTHING;
         Map<String, NavigableMap<Integer, OpenedItem>> opened = new HashMap<>();
         for (RecallScope scope : scopes) {
-            Optional<List<Span>> spans = spans(scope);
+            Optional<List<ItemNumberRange>> spans = spans(scope);
             if (spans.isEmpty()) {
                 return Optional.empty();
             }
-            for (Span span : spans.get()) {
+            for (ItemNumberRange span : spans.get()) {
                 for (ItemStateRun run : readModelQueries.runs(span.ref(), span.first(), span.last())) {
                     effect = effect.and(
                             run, span.first(), span.last(), opened.computeIfAbsent(span.ref(), this::openedByIndex));
@@ -100,13 +98,13 @@ final class RecallAffectedItemFinder {
     /** The indices of the covered items, by batch. */
     Map<String, BitSet> indices(RecallScope scope) {
         Map<String, BitSet> all = new HashMap<>();
-        for (Span span : spans(scope).orElse(List.of())) {
+        for (ItemNumberRange span : spans(scope).orElse(List.of())) {
             all.computeIfAbsent(span.ref(), ref -> new BitSet()).set(span.first(), span.last() + 1);
         }
         return all;
     }
 
-    private Optional<List<Span>> spans(RecallScope scope) {
+    private Optional<List<ItemNumberRange>> spans(RecallScope scope) {
         if (scope instanceof RecallScope.OfProduct product) {
             return readModelQueries
                     .product(product.product())
@@ -128,25 +126,26 @@ final class RecallAffectedItemFinder {
                 .filter(spans -> !spans.isEmpty());
     }
 
-    private static List<Span> spans(List<ItemRun> runs) {
+    private static List<ItemNumberRange> spans(List<ItemRun> runs) {
         return runs.stream()
-                .map(row -> new Span(row.ref(), row.run().first(), row.run().last()))
+                .map(row -> new ItemNumberRange(
+                        row.ref(), row.run().first(), row.run().last()))
                 .toList();
     }
 
-    private static Span whole(CertifiedBatch batch) {
-        return new Span(batch.ref(), 0, batch.count() - 1);
+    private static ItemNumberRange whole(CertifiedBatch batch) {
+        return new ItemNumberRange(batch.ref(), 0, batch.count() - 1);
     }
 
-    private Optional<List<Span>> items(List<BatchItems> items) {
-        List<Span> spans = new ArrayList<>();
+    private Optional<List<ItemNumberRange>> items(List<BatchItems> items) {
+        List<ItemNumberRange> spans = new ArrayList<>();
         for (BatchItems ofBatch : items) {
             Optional<CertifiedBatch> batch = readModelQueries.batch(ofBatch.batch());
             for (IndexRanges.Range range : ofBatch.ranges().ranges()) {
                 if (batch.isEmpty() || range.last() >= batch.get().count()) {
                     return Optional.empty();
                 }
-                spans.add(new Span(ofBatch.batch(), range.first(), range.last()));
+                spans.add(new ItemNumberRange(ofBatch.batch(), range.first(), range.last()));
             }
         }
         return Optional.of(spans);

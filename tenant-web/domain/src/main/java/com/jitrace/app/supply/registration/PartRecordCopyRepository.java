@@ -5,6 +5,7 @@ import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.sync.outbox.OutboxMessage;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -25,7 +26,7 @@ class PartRecordCopyRepository {
         this.partRepository = partRepository;
     }
 
-    List<String> commitments(PartRecordWriter.Span span) {
+    List<String> commitments(ItemNumberRange span) {
         return session
                 .createQuery(
                         "select r from StoredPartRecord r where r.ref = :ref and r.firstIndex <= :last"
@@ -67,7 +68,7 @@ class PartRecordCopyRepository {
         return true;
     }
 
-    List<PartRecordWriter.Span> registered(PartRecordWriter.Span within) {
+    List<ItemNumberRange> registered(ItemNumberRange within) {
         return session
                 .createQuery(
                         "select r.firstIndex, r.lastIndex from StoredPartRecord r where r.ref = :ref and r.firstIndex <= :last"
@@ -80,7 +81,7 @@ class PartRecordCopyRepository {
                 .setParameter("refused", OutboxMessage.State.REFUSED)
                 .list()
                 .stream()
-                .map(span -> new PartRecordWriter.Span(within.ref(), span.first(), span.last()))
+                .map(span -> new ItemNumberRange(within.ref(), span.first(), span.last()))
                 .toList();
     }
 }

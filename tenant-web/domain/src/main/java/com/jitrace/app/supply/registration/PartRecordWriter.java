@@ -12,6 +12,7 @@ import com.jitrace.app.supply.part.PartRecordOrigin;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.supply.specification.Specification;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.merkle.SaltedOpening;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -36,9 +37,6 @@ class PartRecordWriter {
 
     /** A record with its commitment and its maker's party. */
     record Draft(PartMeasurementRecord record, PartMeasurementRecord.Committed committed, String maker) {}
-
-    /** Items first…last of a batch. */
-    record Span(String ref, int first, int last) {}
 
     private final PartCommissioner partCommissioner;
     private final QuotaReservation reserving;
@@ -78,8 +76,8 @@ class PartRecordWriter {
     }
 
     /** The items among these that have a record already, unless the chain refused it. */
-    List<Span> registered(List<PartMeasurementRecord> records) {
-        List<Span> known = new ArrayList<>();
+    List<ItemNumberRange> registered(List<PartMeasurementRecord> records) {
+        List<ItemNumberRange> known = new ArrayList<>();
         records.stream().map(PartMeasurementRecord::ref).distinct().forEach(ref -> {
             int first = records.stream()
                     .filter(one -> one.ref().equals(ref))
@@ -91,7 +89,7 @@ class PartRecordWriter {
                     .mapToInt(PartMeasurementRecord::last)
                     .max()
                     .orElseThrow();
-            known.addAll(partRecordCopyRepository.registered(new Span(ref, first, last)));
+            known.addAll(partRecordCopyRepository.registered(new ItemNumberRange(ref, first, last)));
         });
         return known;
     }

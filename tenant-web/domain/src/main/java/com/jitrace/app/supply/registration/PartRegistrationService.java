@@ -18,6 +18,7 @@ import com.jitrace.app.supply.part.PartMeasurementRecord;
 import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -217,10 +218,10 @@ public class PartRegistrationService {
 
     /** The index of the first of these parts of which this organisation has no record. */
     public OptionalInt firstUnregistered(GoodsSelection.Range parts) {
-        List<PartRecordWriter.Span> known = databases.inTransaction(
+        List<ItemNumberRange> known = databases.inTransaction(
                 user.required().organisation(),
                 () -> partRecordCopyRepository.registered(
-                        new PartRecordWriter.Span(AsciiColumn.searchValue(parts.ref()), parts.first(), parts.last())));
+                        new ItemNumberRange(AsciiColumn.searchValue(parts.ref()), parts.first(), parts.last())));
         BitSet registered = new BitSet();
         known.forEach(span -> registered.set(span.first(), span.last() + 1));
         int missing = registered.nextClearBit(Math.max(0, parts.first()));

@@ -11,6 +11,7 @@ import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.sync.outbox.PreSubmitDataTransfer;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.ShipStatement;
@@ -83,7 +84,7 @@ public class ShippedPartRecordCopier implements PreSubmitDataTransfer {
     }
 
     private void deliver(OrganisationId from, OrganisationId tenant, ShipStatement ship) {
-        List<PartRecordWriter.Span> spans = databases.inTransaction(from, () -> spans(ship.goods()));
+        List<ItemNumberRange> spans = databases.inTransaction(from, () -> spans(ship.goods()));
         List<String> commitments = databases.inTransaction(
                 from,
                 () -> spans.stream()
@@ -129,19 +130,19 @@ public class ShippedPartRecordCopier implements PreSubmitDataTransfer {
         }
     }
 
-    private List<PartRecordWriter.Span> spans(EventGoods goods) {
+    private List<ItemNumberRange> spans(EventGoods goods) {
         ShippedContents contents = goods instanceof EventGoods.OfUnit unit
                 ? ShippedContents.of(outboxRepository, unitRepository, List.of(unit.unit()))
                 : new ShippedContents(List.of(), ((EventGoods.Loose) goods).items());
-        List<PartRecordWriter.Span> spans = new ArrayList<>();
+        List<ItemNumberRange> spans = new ArrayList<>();
         unitRepository
                 .directlyInAny(contents.units())
-                .forEach(row -> spans.add(new PartRecordWriter.Span(
+                .forEach(row -> spans.add(new ItemNumberRange(
                         row.ref(), row.run().first(), row.run().last())));
         for (BatchItems items : contents.furtherItems()) {
             items.ranges()
                     .ranges()
-                    .forEach(range -> spans.add(new PartRecordWriter.Span(items.batch(), range.first(), range.last())));
+                    .forEach(range -> spans.add(new ItemNumberRange(items.batch(), range.first(), range.last())));
         }
         return spans;
     }

@@ -1,6 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -9,9 +10,6 @@ import org.hibernate.Session;
 /** Says which goods single entries name, in the open database. A leaf is an entry's index in the log. */
 @Dependent
 public class EntryContentQueries {
-
-    /** Neighbouring items of a batch. */
-    public record Items(String ref, int firstIndex, int lastIndex) {}
 
     /** Neighbouring parts, and the item that they were built into or taken out of. */
     public record Parts(String partRef, int partFirst, int partLast, String parentRef, int parentIndex) {}
@@ -77,9 +75,9 @@ public class EntryContentQueries {
     }
 
     /** @param entries their names: batch id, colon, index in the batch */
-    public List<Items> itemsMovedBy(List<String> entries) {
-        return Sql.of("SELECT ref, first_index, last_index FROM rm_event WHERE entry IN (?)", entries)
-                .list(session, Items.class);
+    public List<ItemNumberRange> itemsMovedBy(List<String> entries) {
+        return Sql.of("SELECT ref, first_index AS first, last_index AS last FROM rm_event WHERE entry IN (?)", entries)
+                .list(session, ItemNumberRange.class);
     }
 
     /** A subquery for the units that these entries change or take items out of, with the column {@code unit}. */

@@ -1,6 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -13,12 +14,6 @@ import org.hibernate.Session;
 /** Finds the items that the recalls in force cover; in a transaction on their brand's database. */
 @Dependent
 public class RecalledItemQueries {
-    private record Stretch(String ref, int first, int last) {
-        void addTo(Map<String, BitSet> indexesByRef) {
-            indexesByRef.computeIfAbsent(ref, missing -> new BitSet()).set(first, last + 1);
-        }
-    }
-
     private final ItemRunRepository itemRunRepository;
     private final UnitRepository unitRepository;
     private final Session session;
@@ -50,13 +45,17 @@ public class RecalledItemQueries {
                         refs,
                         refs,
                         targets.getOrDefault("lot", List.of()))
-                .list(session, row -> new Stretch(row.getString("ref"), row.getInt("first_index"), row.getInt("last")))
-                .forEach(range -> range.addTo(all));
+                .list(
+                        session,
+                        row -> new ItemNumberRange(row.getString("ref"), row.getInt("first_index"), row.getInt("last")))
+                .forEach(range -> add(range, all));
         if (targets.containsKey("unit")) {
             itemRunRepository
                     .unmarkedWhere(Sql.of("r.ref IN (?) AND r.unit IN (?)", refs, units(targets)))
-                    .forEach(row ->
-                            new Stretch(row.ref(), row.run().first(), row.run().last()).addTo(all));
+                    .forEach(row -> add(
+                            new ItemNumberRange(
+                                    row.ref(), row.run().first(), row.run().last()),
+                            all));
         }
         return all;
     }
@@ -87,5 +86,9 @@ public class RecalledItemQueries {
         return targets.getOrDefault("unit", List.of()).stream()
                 .flatMap(unit -> unitRepository.within(unit).stream())
                 .toList();
+    }
+
+    private static void add(ItemNumberRange range, Map<String, BitSet> indexesByRef) {
+        indexesByRef.computeIfAbsent(range.ref(), missing -> new BitSet()).set(range.first(), range.last() + 1);
     }
 }

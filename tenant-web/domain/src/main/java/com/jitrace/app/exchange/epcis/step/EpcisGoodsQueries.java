@@ -1,11 +1,11 @@
 package com.jitrace.app.exchange.epcis.step;
 
-import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.EntryContentQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.app.sync.readmodel.WhereaboutsQueries;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -38,10 +38,8 @@ class EpcisGoodsQueries {
                         .texts(session));
     }
 
-    List<GoodsSelection.Range> itemsMovedBy(List<String> entries) {
-        return entryContentQueries.itemsMovedBy(entries).stream()
-                .map(items -> new GoodsSelection.Range(items.ref(), items.firstIndex(), items.lastIndex()))
-                .toList();
+    List<ItemNumberRange> itemsMovedBy(List<String> entries) {
+        return entryContentQueries.itemsMovedBy(entries);
     }
 
     List<String> unitsMovedBy(List<String> entries) {
