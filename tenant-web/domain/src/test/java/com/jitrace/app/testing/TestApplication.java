@@ -240,7 +240,7 @@ public final class TestApplication {
         throw new IllegalStateException("still moving after " + ROUNDS_MAX + " rounds");
     }
 
-    /** Runs the chores that are due, and returns the organisations that were looked at. */
+    /** Runs the scheduled tasks that are due, and returns the organisations that were looked at. */
     public List<OrganisationId> upkeep() {
         List<OrganisationId> all = new ArrayList<>();
         while (all.addAll(the(DueOrganisationWorker.class).wakeSome())) {

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.SequencedSet;
 import java.util.Set;
 
-/** Keeps {@link OutageItemWarningCache} current: for all brands after the start, and then for those in use. It is no chore, because each web node must do it. */
+/** Keeps {@link OutageItemWarningCache} current: for all brands after the start, and then for those in use. It is no scheduled task, because each web node must do it. */
 @ApplicationScoped
 class OutageItemWarningLoadWorker implements BackgroundWork {
     static final Duration ROUND_EACH = Duration.ofSeconds(30);

@@ -9,7 +9,7 @@ import jakarta.inject.Inject;
 /** Makes the sums of the channel map for checks that were stored without them, by an earlier release. Until then the map counts the checks itself. */
 @ApplicationScoped
 class ChannelMapBackfillTask implements ScheduledTask {
-    /** So that the other chores get their turn. */
+    /** So that the other scheduled tasks get their turn. */
     private static final int PORTIONS_PER_RUN_MAX = 200;
 
     private final Databases databases;

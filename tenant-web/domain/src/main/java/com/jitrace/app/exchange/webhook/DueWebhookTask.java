@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 @ApplicationScoped
 class DueWebhookTask implements ScheduledTask, EventWatcher {
 
-    /** After a start, or a change on another web node, the chore's next look brings it up to date. */
+    /** After a start, or a change on another web node, the scheduled task's next look brings it up to date. */
     private final Set<OrganisationId> connected = ConcurrentHashMap.newKeySet();
 
     private final WorkRunner runner;

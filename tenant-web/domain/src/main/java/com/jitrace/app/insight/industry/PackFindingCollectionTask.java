@@ -22,12 +22,12 @@ import java.util.List;
 
 /**
  * Lets packs react to final steps, and stores what they find. Their rules are asked once more, so that the brand also hears of warnings that a partner
- * saw, and of steps that came by another node of the chain. It is a chore, because a subscriber would cost each sale of each brand a transaction.
+ * saw, and of steps that came by another node of the chain. It is a scheduled task, because a subscriber would cost each sale of each brand a transaction.
  */
 @ApplicationScoped
 public class PackFindingCollectionTask implements ScheduledTask {
     private static final int STEPS_PER_TRANSACTION_MAX = 100;
-    /** Then other organisations' chores get their turn. */
+    /** Then other organisations' scheduled tasks get their turn. */
     private static final Duration TURN_MAX = Duration.ofSeconds(5);
 
     private record Found(ItemJourneyStep step, SimilarItemGroup goods, PackFinding finding) {}

@@ -2,7 +2,7 @@ package com.jitrace.app.organisation.background;
 
 /**
  * Work that the {@link WorkRunner} does in turns; there is one bean for each kind. What is left to do must be stored, because a restart forgets who was
- * woken. A chore then wakes the organisation again.
+ * woken. A scheduled task then wakes the organisation again.
  */
 public interface BackgroundWork {
     WorkKind kind();

@@ -30,7 +30,7 @@ public enum WorkKind {
     HEARTBEAT(1, 1, Duration.ZERO),
     /** Tells operators of validators that do not sign, and of dead web nodes. */
     VALIDATORS(1, 1, Duration.ZERO),
-    /** Finds the organisations whose chores are due. */
+    /** Finds the organisations whose scheduled tasks are due. */
     SCHEDULE(1, 1, Duration.ZERO);
 
     private final int threads;

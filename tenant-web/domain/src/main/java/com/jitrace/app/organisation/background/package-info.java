@@ -28,7 +28,7 @@
  * <p><strong>No loop polls all organisations.</strong> Requests and blocks trigger their own follow-up work. Scheduled
  * work and cleanup after a crash are implemented as a {@code ScheduledTask}. Before an organisation's database is used,
  * {@code UnfinishedWorkTracker} marks the organisation as active in the control database. {@code ScheduledTaskWorker} checks its
- * chores every 15 seconds and, after three idle minutes, only when one is due. Expired rows are removed as the
+ * scheduled tasks every 15 seconds and, after three idle minutes, only when one is due. Expired rows are removed as the
  * owner of their table has declared.
  */
 @NullMarked

@@ -16,7 +16,7 @@
  *   <li>Events are numbered after their commit, under a lock, because ids can commit out of order and a cursor would
  *       skip one.
  *   <li>{@code EventDispatcher} keeps a cursor, a lease and retries for each {@code DomainEventListener}. A failed event does not
- *       block later ones. The retry delay doubles from one second to five minutes, and a background chore keeps
+ *       block later ones. The retry delay doubles from one second to five minutes, and a scheduled task keeps
  *       retrying until the event is deleted after 90 days.
  *   <li>A {@code Notifier} is the subscriber that makes notifications. Packages give it rules that say who gets which
  *       text and link.

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Wakes the chores of the organisations that are due, and sweeps the control database. */
+/** Wakes the scheduled tasks of the organisations that are due, and sweeps the control database. */
 @ApplicationScoped
 public class DueOrganisationWorker implements BackgroundWork {
     /** Those that were woken and have not been looked at yet. */

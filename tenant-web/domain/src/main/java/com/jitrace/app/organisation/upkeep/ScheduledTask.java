@@ -12,7 +12,7 @@ public interface ScheduledTask {
      */
     record Look(long now, boolean inUse) {}
 
-    /** Finds out when a chore is next due. All of an organisation's share one transaction, which changes nothing. */
+    /** Finds out when a scheduled task is next due. All of an organisation's share one transaction, which changes nothing. */
     @FunctionalInterface
     interface Schedule {
         /** In milliseconds since 1970, or {@link #NEVER}. */

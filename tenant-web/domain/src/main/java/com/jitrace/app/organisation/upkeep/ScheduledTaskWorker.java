@@ -15,14 +15,14 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 
-/** Runs the chores that are due in an organisation, and stores when to look again. */
+/** Runs the scheduled tasks that are due in an organisation, and stores when to look again. */
 @ApplicationScoped
 class ScheduledTaskWorker implements BackgroundWork {
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMinutes(1);
 
     private final UnfinishedWorkTracker unfinishedWorkTracker;
     private final Databases databases;
-    private final List<ScheduledTask> chores;
+    private final List<ScheduledTask> tasks;
     private final DueOrganisationWorker dueOrganisationWorker;
     private final Clock clock;
 
@@ -30,12 +30,12 @@ class ScheduledTaskWorker implements BackgroundWork {
     ScheduledTaskWorker(
             UnfinishedWorkTracker unfinishedWorkTracker,
             Databases databases,
-            @Any Instance<ScheduledTask> chores,
+            @Any Instance<ScheduledTask> tasks,
             DueOrganisationWorker dueOrganisationWorker,
             Clock clock) {
         this.unfinishedWorkTracker = unfinishedWorkTracker;
         this.databases = databases;
-        this.chores = chores.stream().toList();
+        this.tasks = tasks.stream().toList();
         this.dueOrganisationWorker = dueOrganisationWorker;
         this.clock = clock;
     }
@@ -64,26 +64,26 @@ class ScheduledTaskWorker implements BackgroundWork {
         }
     }
 
-    /** Returns when its next work is due. After a chore that is soon, because it may have made work for another one. */
+    /** Returns when its next work is due. After a task has run, that is soon, because it may have made work for another one. */
     private long look(WorkTurn turn, ScheduledTask.Look look) {
         OrganisationId organisation = turn.organisation();
         List<ScheduledTask.Schedule> schedules =
-                chores.stream().map(chore -> chore.schedule(organisation)).toList();
+                tasks.stream().map(task -> task.schedule(organisation)).toList();
         List<Long> times = databases.inTransaction(
                 organisation,
                 () -> schedules.stream().map(schedule -> schedule.dueAt(look)).toList());
-        for (int i = 0; i < chores.size(); i++) {
+        for (int i = 0; i < tasks.size(); i++) {
             if (times.get(i) <= look.now()) {
-                tryToRun(chores.get(i), turn);
+                tryToRun(tasks.get(i), turn);
             }
         }
         long next = times.stream().reduce(ScheduledTask.NEVER, Math::min);
         return next > look.now() ? next : clock.millis() + UnfinishedWorkTracker.LOOK_EACH.toMillis();
     }
 
-    private static void tryToRun(ScheduledTask chore, WorkTurn turn) {
+    private static void tryToRun(ScheduledTask task, WorkTurn turn) {
         try {
-            chore.run(turn.organisation());
+            task.run(turn.organisation());
         } catch (RuntimeException e) {
             turn.failed("a maintenance task", e);
         }

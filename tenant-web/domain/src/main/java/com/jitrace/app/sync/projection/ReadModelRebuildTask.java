@@ -17,7 +17,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Builds a read model again from the first block, while requests go on with the one in use. As a chore, it does so where a migration asks for it. */
+/** Builds a read model again from the first block, while requests go on with the one in use. As a scheduled task, it does so where a migration asks for it. */
 @ApplicationScoped
 class ReadModelRebuildTask implements ScheduledTask {
     private static final Logger LOG = Logger.getLogger(ReadModelRebuildTask.class.getName());
@@ -30,8 +30,8 @@ class ReadModelRebuildTask implements ScheduledTask {
         IN_USE
     }
 
-    /** Leaves the other threads to other chores. */
-    private final ReentrantLock asChore = new ReentrantLock();
+    /** Leaves the other threads to other scheduled tasks. */
+    private final ReentrantLock scheduledRun = new ReentrantLock();
 
     private final Databases databases;
     private final EmptyReadModelPool emptyReadModelPool;
@@ -80,7 +80,7 @@ class ReadModelRebuildTask implements ScheduledTask {
 
     @Override
     public void run(OrganisationId organisation) {
-        if (!asChore.tryLock()) {
+        if (!scheduledRun.tryLock()) {
             return;
         }
         try {
@@ -91,7 +91,7 @@ class ReadModelRebuildTask implements ScheduledTask {
                 return true;
             });
         } finally {
-            asChore.unlock();
+            scheduledRun.unlock();
         }
     }
 

@@ -152,7 +152,7 @@ record TestEpcis(ApiClient client) {
                 .toList();
     }
 
-    /** Lets the chore run the waiting events that can go on. */
+    /** Lets the scheduled task run the waiting events that can go on. */
     static void retryWaiting() {
         APPLICATION.clock().move(Duration.ofSeconds(20));
         APPLICATION.upkeep();

@@ -57,7 +57,7 @@ class EpcisWorker implements BackgroundWork, ScheduledTask {
         return WorkKind.EPCIS;
     }
 
-    /** After a failure and during a standstill, the chore brings the organisation back. */
+    /** After a failure and during a standstill, the scheduled task brings the organisation back. */
     @Override
     public NextWorkTurn takeTurn(WorkTurn turn) {
         boolean opened = requests.activate();

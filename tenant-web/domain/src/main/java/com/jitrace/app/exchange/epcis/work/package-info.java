@@ -1,7 +1,7 @@
 /**
  * Runs the background work of EPCIS, for the organisations that have some.
  *
- * <p>request or chore → <b>work</b> → capture, history, subscription
+ * <p>request or scheduled task → <b>work</b> → capture, history, subscription
  */
 @NullMarked
 package com.jitrace.app.exchange.epcis.work;
