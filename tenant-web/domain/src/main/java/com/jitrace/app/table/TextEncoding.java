@@ -2,6 +2,7 @@ package com.jitrace.app.table;
 
 import com.ibm.icu.text.CharsetDetector;
 import com.ibm.icu.text.CharsetMatch;
+import com.jitrace.app.text.Language;
 import com.jitrace.app.text.LocalisableMessage;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -63,6 +64,11 @@ public record TextEncoding(Charset charset, boolean isSure) {
             return new TextEncoding(unicodeOf(bytes), true);
         }
         return chosen.isPresent() ? new TextEncoding(chosen.get(), true) : detect(bytes, headerLikeness);
+    }
+
+    /** The code page in which a spreadsheet program on a computer of this language saves CSV. */
+    public static Charset usualFor(Language language) {
+        return language.equals(Language.CHINESE) ? CHINESE : WESTERN;
     }
 
     private static Charset charsetCalled(String name) throws UnreadableTableException {
@@ -130,6 +136,19 @@ public record TextEncoding(Charset charset, boolean isSure) {
                 .filter(note -> List.of(SURE_NOTE, UNSURE_NOTE).contains(note.key()))
                 .flatMap(note -> note.arguments().stream().skip(1))
                 .findFirst();
+    }
+
+    public static boolean isUnsure(ImportTable table) {
+        return table.notes().stream().anyMatch(note -> note.key().equals(UNSURE_NOTE));
+    }
+
+    /** For a table whose code page was named on a guess. */
+    public static ImportTable markedUnsure(ImportTable table) {
+        List<LocalisableMessage> notes = table.notes().stream()
+                .map(note ->
+                        note.key().equals(SURE_NOTE) ? new LocalisableMessage(UNSURE_NOTE, note.arguments()) : note)
+                .toList();
+        return new ImportTable(table.header(), table.rows(), table.lines(), notes);
     }
 
     /** For a table that nobody looks at before it is recorded. */

@@ -3,7 +3,6 @@ package com.jitrace.app.organisation.importing;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.ImportTable;
-import com.jitrace.app.table.ImportTableLimits;
 import com.jitrace.app.table.NamedColumnChoices;
 import com.jitrace.app.table.TextEncoding;
 import com.jitrace.app.table.UnreadableTableException;
@@ -14,6 +13,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,31 +34,54 @@ class ColumnChoiceMemory {
         this.columnChoiceRepository = columnChoiceRepository;
     }
 
-    /** Adds the code page that was chosen for an earlier file which began with the same line, unless the options name one. */
+    /**
+     * Adds the code page of an earlier file that began with the same line, unless the options name one. A line in ASCII, such as a template's
+     * header, is the same in all code pages and so proves none.
+     */
     ImportOptions withCharset(Importer importer, ImportOptions options, byte[] file) {
-        if (!options.charset().isEmpty() || file.length > ImportTableLimits.BYTES_MAX) {
-            return options;
-        }
-        return unitOfWork
-                .readOnly(() -> columnChoiceRepository.findCharset(firstLine(importer, file)))
-                .filter(charset -> TextEncoding.fits(file, Charset.forName(charset)))
-                .map(charset -> options.with(ImportOptions.CHARSET, charset))
-                .orElse(options);
+        return options.charset().isEmpty() && firstLine(file).chars().anyMatch(c -> c > Byte.MAX_VALUE)
+                ? earlierCharset(importer, file)
+                        .map(charset -> options.with(ImportOptions.CHARSET, charset))
+                        .orElse(options)
+                : options;
     }
 
-    void rememberCharset(Importer importer, byte[] file, Charset charset) {
+    /** Reads a person's file whose encoding is unsure in the code page of an earlier one, or else in the person's usual one. It stays marked as unsure. */
+    ImportTable inProposedCharset(Importer importer, ImportOptions options, byte[] file, ImportTable table)
+            throws UnreadableTableException {
+        Optional<String> proposed = TextEncoding.isUnsure(table)
+                ? earlierCharset(importer, file)
+                        .or(() -> Optional.of(options.text(ImportOptions.USUAL_CHARSET))
+                                .filter(usual -> !usual.isEmpty() && TextEncoding.fits(file, Charset.forName(usual))))
+                : Optional.empty();
+        return proposed.isEmpty() || proposed.equals(TextEncoding.codePageOf(table))
+                ? table
+                : TextEncoding.markedUnsure(importer.read(file, options.with(ImportOptions.CHARSET, proposed.get())));
+    }
+
+    private Optional<String> earlierCharset(Importer importer, byte[] file) {
+        return unitOfWork
+                .readOnly(() -> columnChoiceRepository.findCharset(charsetKey(importer, file)))
+                .filter(charset -> TextEncoding.fits(file, Charset.forName(charset)));
+    }
+
+    /** Call it once the file is accepted. */
+    void rememberCharset(Importer importer, byte[] file, String charset) {
         unitOfWork.inTransaction(() -> {
-            columnChoiceRepository.storeCharset(firstLine(importer, file), charset.name(), unitOfWork.now());
+            columnChoiceRepository.storeCharset(charsetKey(importer, file), charset, unitOfWork.now());
             return charset;
         });
     }
 
-    /** The key is made of bytes, because the header's words depend on the encoding. */
-    private static String firstLine(Importer importer, byte[] file) {
-        String start = new String(file, 0, Math.min(file.length, FIRST_LINE_BYTES_MAX), StandardCharsets.ISO_8859_1);
-        String key =
-                "charset\n" + importer.kind() + "\n" + start.lines().findFirst().orElse("");
+    private static String charsetKey(Importer importer, byte[] file) {
+        String key = "charset\n" + importer.kind() + "\n" + firstLine(file);
         return Hash.over(key.getBytes(StandardCharsets.UTF_8)).hex();
+    }
+
+    /** Has one character for each byte, because the header's words depend on the encoding. */
+    private static String firstLine(byte[] file) {
+        String start = new String(file, 0, Math.min(file.length, FIRST_LINE_BYTES_MAX), StandardCharsets.ISO_8859_1);
+        return start.lines().findFirst().orElse("");
     }
 
     ChosenTable forPerson(Importer importer, ImportOptions options, ImportTable table) {

@@ -9,6 +9,7 @@ import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportCorrections;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.MappedTable;
+import com.jitrace.app.table.TextEncoding;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -201,6 +202,9 @@ public class FileImportService {
                     file.options(),
                     checked.check().file().table(),
                     file.choices().forNextFile());
+            TextEncoding.codePageOf(checked.check().file().table())
+                    .ifPresent(charset -> staged(files -> files.unseal(file.id(), FileImportRepository.Sealed.UPLOAD))
+                            .ifPresent(bytes -> columnChoiceMemory.rememberCharset(importer, bytes, charset)));
             return checked.needsJob(importer, rowsAtOnceMax)
                     ? staged(files -> {
                         job.ifPresent(JobRun::passPointOfNoReturn);

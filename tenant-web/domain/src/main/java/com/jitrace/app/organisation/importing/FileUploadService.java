@@ -54,8 +54,7 @@ public class FileUploadService {
                     fileImportRepository.setStage(id, StagedFile.Stage.UNREAD);
                 });
             }
-            ColumnChoiceMemory.ChosenTable chosen =
-                    columnChoiceMemory.forPerson(importer, options, withRows(table.get()));
+            ColumnChoiceMemory.ChosenTable chosen = forPerson(importer, options, bytes, table.get());
             return add(kind, options, bytes, FileImportRepository.content(chosen.table(), importer, options), id -> {
                 fileImportRepository.choose(id, chosen.choices());
                 if (TextEncoding.codePageOf(chosen.table()).isPresent()) {
@@ -83,7 +82,7 @@ public class FileUploadService {
     }
 
     /**
-     * Stages a person's file again in another code page, without its corrections, and remembers the choice. Returns the new id, or the old one
+     * Stages a person's file again in another code page, without its corrections. Returns the new id, or the old one
      * if the file has no encoding to choose.
      */
     public String uploadAgain(String id, Charset codePage) throws UnreadableTableException {
@@ -97,11 +96,8 @@ public class FileUploadService {
         if (!TextEncoding.fits(bytes.get(), codePage)) {
             throw new UnreadableTableException("table.charset-wrong", codePage.name());
         }
-        String kind = file.orElseThrow().kind();
-        String again =
-                upload(kind, bytes.get(), file.orElseThrow().options().with(ImportOptions.CHARSET, codePage.name()));
-        columnChoiceMemory.rememberCharset(importerRegistry.of(kind), bytes.get(), codePage);
-        return again;
+        StagedFile earlier = file.orElseThrow();
+        return upload(earlier.kind(), bytes.get(), earlier.options().with(ImportOptions.CHARSET, codePage.name()));
     }
 
     /** Reads a file that {@link #upload} has only stored. */
@@ -112,8 +108,8 @@ public class FileUploadService {
             return; // another job has read it
         }
         try (ImportMemorySlot slot = ImportMemorySlot.forJob()) {
-            ColumnChoiceMemory.ChosenTable chosen = columnChoiceMemory.forPerson(
-                    importer, file.options(), withRows(slot.read(importer, bytes.get(), file.options())));
+            ColumnChoiceMemory.ChosenTable chosen =
+                    forPerson(importer, file.options(), bytes.get(), slot.read(importer, bytes.get(), file.options()));
             run.progress(0, chosen.table().rows().size());
             Content content = FileImportRepository.content(chosen.table(), importer, file.options());
             unitOfWork.inTransaction(() -> {
@@ -128,6 +124,12 @@ public class FileUploadService {
                 return file;
             });
         }
+    }
+
+    private ColumnChoiceMemory.ChosenTable forPerson(
+            Importer importer, ImportOptions options, byte[] bytes, ImportTable table) throws UnreadableTableException {
+        return columnChoiceMemory.forPerson(
+                importer, options, withRows(columnChoiceMemory.inProposedCharset(importer, options, bytes, table)));
     }
 
     private static ImportTable withRows(ImportTable table) throws UnreadableTableException {

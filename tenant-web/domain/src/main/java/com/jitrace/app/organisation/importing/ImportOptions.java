@@ -11,6 +11,9 @@ public record ImportOptions(CanonicalJson json) {
     /** The flag that skips rows with faults. */
     public static final String LEAVE_OUT = "leaveOut";
 
+    /** The code page that is proposed to a person when the file and earlier ones leave it open. */
+    public static final String USUAL_CHARSET = "usualCharset";
+
     static final String CHARSET = "charset";
 
     private static final int VALUE_CHARACTERS_MAX = 1_000;

@@ -77,8 +77,8 @@ public class LargeImportService {
                 .map(file -> new LargeFile(
                         file,
                         job,
-                        job.filter(done -> done.state() == Job.State.DONE)
-                                .flatMap(done ->
+                        job.filter(Job::isOver)
+                                .flatMap(ended ->
                                         unitOfWork.inTransaction(() -> fileImportRepository.unseal(id, Sealed.PREVIEW)))
                                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))));
     }
@@ -114,7 +114,7 @@ public class LargeImportService {
                                             COMMIT, options.json().toString()))
                                     .orElse(parameters),
                             1)
-                    .withoutNotification());
+                    .notifyingOnlyOfFailure());
             fileImportRepository.setCheckJob(id, job.id());
             return job;
         });

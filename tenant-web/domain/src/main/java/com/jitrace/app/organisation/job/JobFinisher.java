@@ -35,7 +35,8 @@ class JobFinisher {
     }
 
     void publishEnd(Job job) {
-        if (job.parameters().get(JobRequest.WITHOUT_NOTIFICATION).isPresent()) {
+        if (job.state() == Job.State.DONE
+                && job.parameters().get(JobRequest.ONLY_FAILURE_NOTIFIES).isPresent()) {
             return;
         }
         eventPublisher.publish(new JobEndedEvent(

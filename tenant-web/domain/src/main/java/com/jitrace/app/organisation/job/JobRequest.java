@@ -13,7 +13,7 @@ import com.jitrace.chain.entry.CanonicalJson;
 public record JobRequest(String kind, String subject, CanonicalJson parameters, long total) {
     static final int SUBJECT_CHARACTERS_MAX = 120;
     static final String PERSONAL = "personal";
-    static final String WITHOUT_NOTIFICATION = "withoutNotification";
+    static final String ONLY_FAILURE_NOTIFIES = "onlyFailureNotifies";
     static final String WITH_INPUT = "withInput";
 
     public JobRequest {
@@ -32,9 +32,9 @@ public record JobRequest(String kind, String subject, CanonicalJson parameters, 
         return new JobRequest(kind, subject, parameters.with(WITH_INPUT, 1), total);
     }
 
-    /** Marks a job whose starter watches it on a page, and so gets no notification of its end. */
-    public JobRequest withoutNotification() {
-        return new JobRequest(kind, subject, parameters.with(WITHOUT_NOTIFICATION, 1), total);
+    /** Marks a job whose starter watches it on a page, and so is notified only if it fails. */
+    public JobRequest notifyingOnlyOfFailure() {
+        return new JobRequest(kind, subject, parameters.with(ONLY_FAILURE_NOTIFIES, 1), total);
     }
 
     /** Marks a job whose file only its starter gets. */

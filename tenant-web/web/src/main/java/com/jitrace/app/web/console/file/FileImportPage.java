@@ -18,6 +18,7 @@ import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.supply.registration.PartRecordImporter;
 import com.jitrace.app.supply.registration.SupplierSheetImporter;
+import com.jitrace.app.table.ImportCorrections;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.PlaceField;
@@ -288,7 +289,12 @@ public class FileImportPage {
             if (codePage.isPresent()) {
                 return redirect(pageAddress.encoded(fileUploadService.uploadAgain(id(), codePage.get())));
             }
-            fileImportService.correct(id(), file -> ImportPreviewForm.sent(parameters()));
+            ImportCorrections corrections = ImportPreviewForm.sent(parameters());
+            if (!corrections.isEmpty()) {
+                fileImportService.correct(id(), file -> corrections);
+            } else if (largeImportService.find(id()).isPresent()) {
+                return checkAgain();
+            }
             return redirect(pageAddress.encoded(id()));
         } catch (UnreadableTableException e) {
             return consolePageContext.refuse(e.fault().in(consolePageContext.text()));

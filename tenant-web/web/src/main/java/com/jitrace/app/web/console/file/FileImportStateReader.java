@@ -68,7 +68,7 @@ class FileImportStateReader {
             return Optional.of(new FileImportState.Waiting(large.file(), job));
         }
         Texts texts = Texts.in(view.language());
-        if (job.state() != Job.State.DONE) {
+        if (job.state() != Job.State.DONE && large.preview().isEmpty()) {
             return Optional.of(new FileImportState.Unchecked(
                     large.file(),
                     job.reason().isEmpty()

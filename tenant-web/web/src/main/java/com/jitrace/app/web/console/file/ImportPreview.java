@@ -18,9 +18,10 @@ public record ImportPreview(
         int rows,
         int rowsToRecord,
         boolean good,
+        boolean encodingUnsure,
         boolean canLeaveOut) {
     static final ImportPreview NONE =
-            new ImportPreview("", List.of(), List.of(), List.of(), List.of(), List.of(), 0, 0, false, false);
+            new ImportPreview("", List.of(), List.of(), List.of(), List.of(), List.of(), 0, 0, false, false, false);
 
     public record Choice(String value, String label) {}
 

@@ -97,6 +97,7 @@ public record ImportPreviewForm(ImportFileCheck check, Texts texts) {
                 check.rowCount(),
                 check.rowsToRecord(),
                 check.isGood(),
+                TextEncoding.isUnsure(check.file().table()),
                 preview.canLeaveOut() && !check.isGood() && check.faultOfFile().isEmpty());
     }
 

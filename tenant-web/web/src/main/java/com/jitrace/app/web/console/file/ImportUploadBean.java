@@ -20,6 +20,7 @@ import com.jitrace.app.supply.attachment.AttachmentImporter;
 import com.jitrace.app.supply.purchasing.PartOrder;
 import com.jitrace.app.supply.registration.SupplierSheetImporter;
 import com.jitrace.app.table.ImportTableLimits;
+import com.jitrace.app.table.TextEncoding;
 import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.text.DateTimeInput;
 import com.jitrace.app.web.console.form.PlaceForm;
@@ -184,7 +185,10 @@ public class ImportUploadBean {
 
     private @Nullable String stage(String kind, byte[] bytes, ImportOptions options) {
         try {
-            return FileImportPage.redirect(fileUploadService.upload(kind, bytes, options));
+            String usual =
+                    TextEncoding.usualFor(consolePageContext.text().language()).name();
+            return FileImportPage.redirect(
+                    fileUploadService.upload(kind, bytes, options.with(ImportOptions.USUAL_CHARSET, usual)));
         } catch (UnreadableTableException e) {
             return consolePageContext.refuseAt("file", e.fault().in(consolePageContext.text()));
         }

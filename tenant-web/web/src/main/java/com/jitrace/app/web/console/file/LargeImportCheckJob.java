@@ -70,6 +70,8 @@ public class LargeImportCheckJob implements JobHandler {
                         .map(preview -> ImportPreviewForm.of(preview, texts))
                         .orElse(ImportPreview.NONE));
         largeImportService.store(run, JSON.toJson(result));
-        return new JobResult.Finished(Optional.empty(), "");
+        return findings.refusal().isPresent()
+                ? new JobResult.NotDone("import.not-recorded", "")
+                : new JobResult.Finished(Optional.empty(), "");
     }
 }

@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.importing.FileImportService;
 import com.jitrace.app.organisation.importing.FileUploadService;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.LargeImportService;
+import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.organisation.site.SiteImporter;
 import com.jitrace.app.table.ColumnChoices;
@@ -70,6 +71,10 @@ class FileImportStateIT {
         return state(id, view);
     }
 
+    private static ImportPreview preview(String id) {
+        return ((FileImportState.Open) state(id, FIRST_PAGE)).preview();
+    }
+
     private void commit(String id) {
         doAsAdmin(() -> largeImportService.start(id, FIRST_PAGE.json(), Optional.of(ImportOptions.NONE)));
     }
@@ -94,6 +99,10 @@ class FileImportStateIT {
         commit(id);
         assertThat(((FileImportState.Open) afterItsJob(id, FIRST_PAGE)).refusal())
                 .contains(String.valueOf(ROWS + 1));
+        assertThat(asAdmin(() -> largeImportService.find(id))
+                        .flatMap(LargeImportService.LargeFile::job)
+                        .map(Job::reason))
+                .contains("import.not-recorded");
         assertThat(BRAND.admin.list("sites").toString()).doesNotContain("Store");
 
         doAsAdmin(() -> APPLICATION
@@ -127,7 +136,7 @@ class FileImportStateIT {
     }
 
     @Test
-    void aProgramIsAskedForAnUnclearEncodingUntilItNamesOneOrAPersonHasChosen() {
+    void anUnclearEncodingIsNamedByAProgramAndProposedToAPersonWhoHasRecordedSuchAFile() {
         String file = "name,region\n上海,CN-SH";
 
         assertThat(BRAND.admin
@@ -152,11 +161,20 @@ class FileImportStateIT {
                         .subject())
                 .contains("上海");
 
-        BRAND.admin
-                .upload("sites/imports", "text/csv", "name,region\n北京,CN-BJ".getBytes(GBK))
-                .expect(200);
-        assertThat(BRAND.admin.list("sites"))
-                .map(site -> site.getString("name"))
+        String next = "name,region\n北京,CN-BJ";
+        assertThat(preview(upload(next, GBK)).changes().toString()).doesNotContain("北京");
+        ImportOptions inChina = ImportOptions.of(ImportOptions.USUAL_CHARSET, GBK.name());
+        assertThat(preview(asAdmin(() -> fileUploadService.upload(SiteImporter.KIND, next.getBytes(GBK), inChina)))
+                        .changes()
+                        .toString())
                 .contains("北京");
+        asAdmin(() -> APPLICATION.the(FileImportService.class).commit(again, ImportOptions.NONE, 1));
+        ImportPreview proposed = preview(upload(next, GBK));
+        assertThat(proposed.changes().getFirst().subject()).contains("北京");
+        assertThat(proposed.encodingUnsure()).isTrue();
+        assertThat(BRAND.admin
+                        .upload("sites/imports", "text/csv", next.getBytes(GBK))
+                        .faults())
+                .containsExactly("table.encoding-unclear");
     }
 }
