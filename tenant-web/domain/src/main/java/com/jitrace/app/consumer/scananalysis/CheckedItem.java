@@ -32,19 +32,19 @@ public record CheckedItem(
     /** Built-in parts and the brand's own sales travel with their owners, so their places say nothing about a channel. */
     boolean isInChannel() {
         boolean withOwner = stage.equals(ItemState.CONSUMED) || (stage.equals(ItemState.SOLD) && !way.withPartner());
-        return way.mark().isLoss() || (!withOwner && !stage.isEmpty());
+        return way.mark().stopsGoods() || (!withOwner && !stage.isEmpty());
     }
 
     /** Validators know only provinces, so they accept a partner's sale in another city of its province. */
     boolean isSoldOutside() {
         return stage.equals(ItemState.SOLD)
-                && !way.mark().isLoss()
+                && !way.mark().stopsGoods()
                 && AdministrativeDivisions.known(way.lastPlace())
                 && way.isOutside(way.lastPlace());
     }
 
     public CheckConcern concern(CheckLocation location) {
-        if (way.mark().isLoss()) {
+        if (way.mark().stopsGoods()) {
             return CheckConcern.LOST;
         } else if (stage.equals(ItemState.SOLD)) {
             return CheckConcern.SOLD;

@@ -203,6 +203,6 @@ public record ItemExpectedLocation(
 
     /** Whether a receiver or the brand has said that the item is gone. */
     public boolean isGone() {
-        return missing || mark.isLoss();
+        return missing || mark.stopsGoods();
     }
 }

@@ -41,7 +41,7 @@ public class WorkshopSaleReportingService {
         OwnableItem item = found.get().item();
         if (item.verdict().sale().isPresent()) {
             return Optional.of(AfterSalesRefusal.SOLD_ALREADY);
-        } else if (item.checked().way().mark().isLoss()) {
+        } else if (item.checked().way().mark().stopsGoods()) {
             return Optional.of(AfterSalesRefusal.STOLEN);
         } else if (!isPossible(day, item, where)) {
             return Optional.of(AfterSalesRefusal.SALE_DAY);

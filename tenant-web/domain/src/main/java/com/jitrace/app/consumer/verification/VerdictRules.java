@@ -150,7 +150,7 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
     /** A sale stays true after the brand's last licence, and its buyer goes on reading it. */
     private static boolean isRetiredUnsold(VerdictItemFacts facts) {
         return facts.retired()
-                && !facts.way().mark().isLoss()
+                && !facts.way().mark().stopsGoods()
                 && !facts.status().equals(ItemState.SOLD);
     }
 
@@ -172,7 +172,7 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
         if (isRetiredUnsold(facts)) {
             return new Reason(Question.STATUS, Answer.NOT_CHECKED, "status.retired", "");
         }
-        if (facts.way().mark().isLoss()) {
+        if (facts.way().mark().stopsGoods()) {
             return new Reason(Question.STATUS, Answer.DIFFERS, LOST, "");
         }
         if (facts.way().missing()) {

@@ -44,7 +44,8 @@ public class GoodsMarkRepository {
     /** The rows {@code ref, first_index, last_index, mark_id, since} of lost and stolen items. */
     public static Sql lostItems() {
         return Sql.of(
-                "SELECT i.*, m.marked_at AS since FROM goods_mark_item i JOIN goods_mark m ON m.id = i.mark_id WHERE m.mark IN ('LOST', 'STOLEN')");
+                "SELECT i.*, m.marked_at AS since FROM goods_mark_item i JOIN goods_mark m ON m.id = i.mark_id WHERE m.mark IN (?)",
+                GoodsMarkKind.stoppingNames());
     }
 
     /** The same for one mark. */
@@ -92,7 +93,8 @@ public class GoodsMarkRepository {
 
     /** The losses of which some items are not found yet. */
     public List<GoodsMarkDetails> losses() {
-        return rowsWhere(Sql.of("lifted_at = 0 AND mark IN ('LOST', 'STOLEN')")).list(session, GoodsMarkDetails.class);
+        return rowsWhere(Sql.of("lifted_at = 0 AND mark IN (?)", GoodsMarkKind.stoppingNames()))
+                .list(session, GoodsMarkDetails.class);
     }
 
     /** The columns of {@link GoodsMarkDetails} for the marks that meet a condition. */
@@ -154,7 +156,7 @@ public class GoodsMarkRepository {
         return Optional.ofNullable(session.find(GoodsMarkEntity.class, id));
     }
 
-    /** It locks the items before their mark, as {@link #remove(Pieces, long)} does. */
+    /** It locks the items before their mark, as {@link #remove(ItemSet, long)} does. */
     void lift(long id, long now) {
         Sql.of("DELETE FROM goods_mark_item WHERE mark_id = ?", id).execute(session);
         RowLocks.lock(session, GoodsMarkEntity.class, id).ifPresent(mark -> mark.lift(now));

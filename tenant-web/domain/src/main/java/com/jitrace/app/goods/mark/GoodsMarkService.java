@@ -65,7 +65,7 @@ public class GoodsMarkService {
     public Outcome mark(MarkTargetInput goods, GoodsMarkKind mark, String words) {
         if (words.length() > WORDS_CHARACTERS_MAX) {
             return new NotMarked("goods-mark.words-long");
-        } else if (mark.isLoss() && goods.kind() == MarkTargetInput.Kind.PRODUCT) {
+        } else if (mark.stopsGoods() && goods.kind() == MarkTargetInput.Kind.PRODUCT) {
             return new NotMarked("goods-mark.whole-product");
         }
         MarkTargetFinder.Target target = markTargetFinder.find(goods);
@@ -82,7 +82,7 @@ public class GoodsMarkService {
     }
 
     private Outcome set(MarkTargetFinder.Target target, GoodsMarkKind mark, String words) {
-        ItemSet sold = mark.isLoss() ? markTargetFinder.sold(target.items()) : ItemSet.NONE;
+        ItemSet sold = mark.stopsGoods() ? markTargetFinder.sold(target.items()) : ItemSet.NONE;
         ItemSet items = target.items().without(sold);
         if (items.isEmpty() && target.productId().isEmpty()) {
             return new NotMarked(sold.isEmpty() ? "goods-mark.no-goods" : "goods-mark.all-sold");

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.outcome;
 
 import java.util.Locale;
 
-/** Why the validators would refuse a step with some goods; the REST API uses the names, written "capture.not-released". */
+/** Why the application or the validators refuse a step with some goods; the REST API uses the names, written "capture.not-released". */
 public enum MovementRefusalReason {
     NOT_RELEASED,
     RELEASED,

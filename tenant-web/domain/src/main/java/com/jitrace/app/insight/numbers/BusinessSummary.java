@@ -51,7 +51,10 @@ public record BusinessSummary(
         return currency.isPresent();
     }
 
-    /** A brand whose goods are never opened has no opening rate. */
+    /**
+     * The monthly report and its PDF show these too, so each must be of the summary's twelve months. A brand whose goods are never opened has no
+     * opening rate.
+     */
     public List<KeyFigure> keyFigures(Texts text) {
         List<KeyFigure> figures = new ArrayList<>();
         figures.add(new KeyFigure(

@@ -36,8 +36,8 @@ import java.util.stream.Stream;
 
 /**
  * The one answer to whether a brand's goods are stopped: by a recall, a hold, a mark of loss or theft, a held or recalled part inside, or their
- * expiry. Movements, verdicts and the tills' lists ask it, in the brand's open database. Goods that no stop can concern cost no query. Packs are asked
- * apart, because they must not run in a database's session.
+ * expiry. Movements and the tills' lists ask it, in the brand's open database. A verdict takes recalls and holds from it, and reads the mark itself
+ * for its words. Goods that no stop can concern cost no query. Packs are asked apart, because they must not run in a database's session.
  */
 @ApplicationScoped
 public class StoppedGoodsFinder implements StoppedGoods {

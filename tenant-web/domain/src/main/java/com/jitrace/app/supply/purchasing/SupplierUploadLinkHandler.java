@@ -12,16 +12,16 @@ import java.util.Optional;
 @Dependent
 class SupplierUploadLinkHandler implements SecretLinkHandler<SupplierUploadLinkService.OpenLink> {
 
-    private final SupplierLinkUserContext supplierLinkUserContext;
+    private final BrandLinkUserContext brandLinkUserContext;
     private final PartOrderService partOrderService;
     private final SupplierSheetAllotmentFinder supplierSheetAllotmentFinder;
 
     @Inject
     SupplierUploadLinkHandler(
-            SupplierLinkUserContext supplierLinkUserContext,
+            BrandLinkUserContext brandLinkUserContext,
             PartOrderService partOrderService,
             SupplierSheetAllotmentFinder supplierSheetAllotmentFinder) {
-        this.supplierLinkUserContext = supplierLinkUserContext;
+        this.brandLinkUserContext = brandLinkUserContext;
         this.partOrderService = partOrderService;
         this.supplierSheetAllotmentFinder = supplierSheetAllotmentFinder;
     }
@@ -36,7 +36,7 @@ class SupplierUploadLinkHandler implements SecretLinkHandler<SupplierUploadLinkS
 
         String[] names = link.subject().split("-", 3);
         PartOrder.Key key = new PartOrder.Key(names[0], names[1], names[2]);
-        return supplierLinkUserContext
+        return brandLinkUserContext
                 .actAsGrantor(link)
                 .flatMap(customer -> partOrderService
                         .findOpen(key)

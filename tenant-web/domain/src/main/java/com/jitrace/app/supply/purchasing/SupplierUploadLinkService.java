@@ -32,7 +32,7 @@ public class SupplierUploadLinkService {
 
     private final PartOrderService partOrderService;
     private final SupplierSheetAllotmentFinder supplierSheetAllotmentFinder;
-    private final SupplierLinkUserContext supplierLinkUserContext;
+    private final BrandLinkUserContext brandLinkUserContext;
     private final SecretLinkService secretLinkService;
     private final SupplierUploadLinkHandler supplierUploadLinkHandler;
 
@@ -41,14 +41,14 @@ public class SupplierUploadLinkService {
             UnitOfWork unitOfWork,
             PartOrderService partOrderService,
             SupplierSheetAllotmentFinder supplierSheetAllotmentFinder,
-            SupplierLinkUserContext supplierLinkUserContext,
+            BrandLinkUserContext brandLinkUserContext,
             SecretLinkService secretLinkService,
             SupplierUploadLinkHandler supplierUploadLinkHandler) {
         this.unitOfWork = unitOfWork;
 
         this.partOrderService = partOrderService;
         this.supplierSheetAllotmentFinder = supplierSheetAllotmentFinder;
-        this.supplierLinkUserContext = supplierLinkUserContext;
+        this.brandLinkUserContext = brandLinkUserContext;
 
         this.secretLinkService = secretLinkService;
         this.supplierUploadLinkHandler = supplierUploadLinkHandler;
@@ -63,7 +63,7 @@ public class SupplierUploadLinkService {
                         .find(key.party(), key.product())
                         .isPresent())
                 .map(order -> {
-                    NewSecretLink wanted = supplierLinkUserContext.newLink(
+                    NewSecretLink wanted = brandLinkUserContext.newLink(
                             SecretLinkPurpose.SUPPLIER_UPLOAD, SupplierUploadLinkHandler.subjectOf(order.key()));
                     SecretLinkService.IssuedLink link =
                             unitOfWork.inTransaction(() -> secretLinkService.replace(wanted));
@@ -73,7 +73,7 @@ public class SupplierUploadLinkService {
 
     /** Empty for a link that is unknown or has ended. Otherwise the rest of this request works for the link's manufacturer. */
     public Optional<OpenLink> open(String token) {
-        return supplierLinkUserContext.open(token, supplierUploadLinkHandler);
+        return brandLinkUserContext.open(token, supplierUploadLinkHandler);
     }
 
     /** False if the link has had all its uploads. */

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.link.SecretLink;
 import com.jitrace.app.organisation.link.SecretLinkHandler;
 import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.purchasing.SupplierLinkUserContext;
+import com.jitrace.app.supply.purchasing.BrandLinkUserContext;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -13,16 +13,16 @@ import java.util.Optional;
 @Dependent
 class QualityClaimLinkHandler implements SecretLinkHandler<QualityClaimLinkService.OpenLink> {
     private final UnitOfWork unitOfWork;
-    private final SupplierLinkUserContext supplierLinkUserContext;
+    private final BrandLinkUserContext brandLinkUserContext;
     private final QualityClaimRepository qualityClaimRepository;
 
     @Inject
     QualityClaimLinkHandler(
             UnitOfWork unitOfWork,
-            SupplierLinkUserContext supplierLinkUserContext,
+            BrandLinkUserContext brandLinkUserContext,
             QualityClaimRepository qualityClaimRepository) {
         this.unitOfWork = unitOfWork;
-        this.supplierLinkUserContext = supplierLinkUserContext;
+        this.brandLinkUserContext = brandLinkUserContext;
         this.qualityClaimRepository = qualityClaimRepository;
     }
 
@@ -33,7 +33,7 @@ class QualityClaimLinkHandler implements SecretLinkHandler<QualityClaimLinkServi
 
     @Override
     public Optional<QualityClaimLinkService.OpenLink> open(SecretLink link) {
-        return supplierLinkUserContext
+        return brandLinkUserContext
                 .actAsGrantor(link)
                 .flatMap(customer -> unitOfWork
                         .readOnly(() -> qualityClaimRepository.find(link.subject()))

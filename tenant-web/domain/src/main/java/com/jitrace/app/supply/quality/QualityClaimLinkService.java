@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.organisation.link.SecretLinkService;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.PartFileService;
-import com.jitrace.app.supply.purchasing.SupplierLinkUserContext;
+import com.jitrace.app.supply.purchasing.BrandLinkUserContext;
 import com.jitrace.app.text.LocalisableMessage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -32,7 +32,7 @@ public class QualityClaimLinkService {
     public record SentFile(String name, InputStream content) {}
 
     private final UnitOfWork unitOfWork;
-    private final SupplierLinkUserContext supplierLinkUserContext;
+    private final BrandLinkUserContext brandLinkUserContext;
     private final SecretLinkService secretLinkService;
     private final QualityClaimLinkHandler qualityClaimLinkHandler;
     private final QualityClaimRepository qualityClaimRepository;
@@ -42,14 +42,14 @@ public class QualityClaimLinkService {
     @Inject
     QualityClaimLinkService(
             UnitOfWork unitOfWork,
-            SupplierLinkUserContext supplierLinkUserContext,
+            BrandLinkUserContext brandLinkUserContext,
             SecretLinkService secretLinkService,
             QualityClaimLinkHandler qualityClaimLinkHandler,
             QualityClaimRepository qualityClaimRepository,
             QualityClaimAnswerWriter qualityClaimAnswerWriter,
             PartFileService partFileService) {
         this.unitOfWork = unitOfWork;
-        this.supplierLinkUserContext = supplierLinkUserContext;
+        this.brandLinkUserContext = brandLinkUserContext;
         this.secretLinkService = secretLinkService;
         this.qualityClaimLinkHandler = qualityClaimLinkHandler;
         this.qualityClaimRepository = qualityClaimRepository;
@@ -60,7 +60,7 @@ public class QualityClaimLinkService {
     /** Ends the claim's earlier link. Empty unless the claim awaits its answer. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public Optional<SecretLinkService.IssuedLink> create(String notice, String id) {
-        NewSecretLink wanted = supplierLinkUserContext.newLink(SecretLinkPurpose.CLAIM_ANSWER, id);
+        NewSecretLink wanted = brandLinkUserContext.newLink(SecretLinkPurpose.CLAIM_ANSWER, id);
         return unitOfWork.inTransaction(() -> qualityClaimRepository
                 .lockOpen(id)
                 .filter(claim -> claim.getNoticeId().equals(notice) && claim.awaitsAnswer())
@@ -69,7 +69,7 @@ public class QualityClaimLinkService {
 
     /** Empty for a link that is unknown or has ended. Otherwise the rest of this request works for the link's manufacturer. */
     public Optional<OpenLink> open(String token) {
-        return supplierLinkUserContext.open(token, qualityClaimLinkHandler);
+        return brandLinkUserContext.open(token, qualityClaimLinkHandler);
     }
 
     /** @param link opened in this request, here and below */

@@ -20,10 +20,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Makes and opens the links of suppliers without an account. The request of such a link works in the name of the account that made it. */
+/** Makes and opens a brand's links for people without an account, such as suppliers. The request of such a link works in the name of the account that made it. */
 @ApplicationScoped
-public class SupplierLinkUserContext {
-    /** The manufacturer's party, and the secret. */
+public class BrandLinkUserContext {
+    /** The brand's party, and the secret. */
     private static final Pattern TOKEN = Pattern.compile("([0-9a-f]{32})[\\w-]{43}");
 
     private static final Set<Role> LINK_MAKERS = Set.of(Role.BRAND_ADMIN, Role.BRAND_USER);
@@ -35,7 +35,7 @@ public class SupplierLinkUserContext {
     private final SecretLinkService secretLinkService;
 
     @Inject
-    SupplierLinkUserContext(
+    BrandLinkUserContext(
             OrganisationDirectory organisationDirectory,
             CurrentUser user,
             AccessGrantorValidityQueries accessGrantorValidityQueries,
