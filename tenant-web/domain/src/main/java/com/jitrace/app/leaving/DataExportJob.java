@@ -40,7 +40,7 @@ class DataExportJob implements JobHandler {
     private final MediaFileQueries mediaFileQueries;
     private final StoredFileRepository storedFileRepository;
     private final DataExportQueries dataExportQueries;
-    private final TableExportQueries.Factory tableExportQueriesFactory;
+    private final TableExportQueries tableExportQueries;
     private final ItemHistoryQueries itemHistoryQueries;
     private final IssuedCodeQueries issuedCodeQueries;
     private final TableCatalogue tableCatalogue;
@@ -57,7 +57,7 @@ class DataExportJob implements JobHandler {
             MediaFileQueries mediaFileQueries,
             StoredFileRepository storedFileRepository,
             DataExportQueries dataExportQueries,
-            TableExportQueries.Factory tableExportQueriesFactory,
+            TableExportQueries tableExportQueries,
             ItemHistoryQueries itemHistoryQueries,
             IssuedCodeQueries issuedCodeQueries,
             TableCatalogue tableCatalogue,
@@ -74,7 +74,7 @@ class DataExportJob implements JobHandler {
         this.mediaFileQueries = mediaFileQueries;
         this.storedFileRepository = storedFileRepository;
         this.dataExportQueries = dataExportQueries;
-        this.tableExportQueriesFactory = tableExportQueriesFactory;
+        this.tableExportQueries = tableExportQueries;
         this.itemHistoryQueries = itemHistoryQueries;
     }
 
@@ -99,10 +99,9 @@ class DataExportJob implements JobHandler {
         ExportZip zip = new ExportZip(
                 run, result.open(), siteCodes + tableCatalogue.exported().size() + batches.size() + FURTHER_STEPS);
         try (zip) {
-            TableExportQueries tables = tableExportQueriesFactory.create(databases, own, zip);
-            tables.writeAccounts();
+            tableExportQueries.writeAccounts(own, zip);
             for (String table : tableCatalogue.exported()) {
-                tables.write(table);
+                tableExportQueries.write(own, zip, table);
                 zip.stepDone();
             }
             Set<String> adopted = databases.readOnly(own, adoptedBatchQueries::batches);

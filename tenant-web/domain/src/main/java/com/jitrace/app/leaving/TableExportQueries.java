@@ -22,7 +22,8 @@ import java.util.Set;
 import org.hibernate.Session;
 
 /** Writes an organisation's tables as JSON Lines, each in many short transactions. */
-record TableExportQueries(Session session, Databases databases, OrganisationId organisation, ExportZip zip) {
+@Dependent
+class TableExportQueries {
     private static final Set<String> COLUMNS_LEFT_OUT = Set.of(
             "wrapped_key",
             "browser_hash",
@@ -36,7 +37,16 @@ record TableExportQueries(Session session, Databases databases, OrganisationId o
             "source_hashes");
     private static final int PAGE_ROWS_MAX = 1_000;
 
-    void write(String table) throws IOException {
+    private final Session session;
+    private final Databases databases;
+
+    @Inject
+    TableExportQueries(Session session, Databases databases) {
+        this.session = session;
+        this.databases = databases;
+    }
+
+    void write(OrganisationId organisation, ExportZip zip, String table) throws IOException {
         zip.file("tables/" + table + ".jsonl");
         List<String> key = databases.inTransaction(
                 organisation,
@@ -67,17 +77,23 @@ record TableExportQueries(Session session, Databases databases, OrganisationId o
         runs.finish();
     }
 
-    /** Writes its few rows of the control database. */
-    void writeAccounts() throws IOException {
+    /** Writes the organisation's few rows of the control database. */
+    void writeAccounts(OrganisationId organisation, ExportZip zip) throws IOException {
         writeControl(
-                "organisation", "SELECT id, kind, name, domain, prefixes, created_at FROM organisation WHERE id = ?");
-        writeControl("party", "SELECT id, tenant_id, kind FROM party WHERE organisation_id = ?");
+                organisation,
+                zip,
+                "organisation",
+                "SELECT id, kind, name, domain, prefixes, created_at FROM organisation WHERE id = ?");
+        writeControl(organisation, zip, "party", "SELECT id, tenant_id, kind FROM party WHERE organisation_id = ?");
         writeControl(
+                organisation,
+                zip,
                 "account",
                 "SELECT id, login, display_name, roles, created_at, disabled_at FROM account WHERE organisation_id = ?");
     }
 
-    private void writeControl(String table, String query) throws IOException {
+    private void writeControl(OrganisationId organisation, ExportZip zip, String table, String query)
+            throws IOException {
         zip.file("tables/" + table + ".jsonl");
         databases
                 .inControlTransaction(() -> Sql.of(query, organisation.value()).list(session, TableExportQueries::json))
@@ -123,20 +139,5 @@ record TableExportQueries(Session session, Databases databases, OrganisationId o
             }
         }
         return json.build();
-    }
-
-    /** Holds what each {@link TableExportQueries} needs, so that its callers do not. */
-    @Dependent
-    static class Factory {
-        private final Session session;
-
-        @Inject
-        Factory(Session session) {
-            this.session = session;
-        }
-
-        TableExportQueries create(Databases databases, OrganisationId organisation, ExportZip zip) {
-            return new TableExportQueries(session, databases, organisation, zip);
-        }
     }
 }
