@@ -30,6 +30,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -64,7 +65,7 @@ class GateLivesIT {
     private final BitSet sentBack = new BitSet();
     private final BitSet packed = new BitSet();
     private final Map<Integer, String> holds = new HashMap<>();
-    private final Map<Integer, String> lastScan = new HashMap<>();
+    private final Map<Integer, GateScan> lastScan = new HashMap<>();
     private final Map<String, Integer> met = new TreeMap<>();
     private List<String> cases = List.of();
 
@@ -74,6 +75,7 @@ class GateLivesIT {
         IntStream.range(0, PARTS / 50).forEach(early -> scan(chance.nextInt(LOOSE), "", GateScanInput.Offline.NOTHING));
         assertThat(in.isEmpty()).as("nothing is shipped yet").isTrue();
         works.ship(0, PARTS - 1);
+        letInCaseWithBadPart();
         for (int round = 0; round < ROUNDS; round++) {
             recall(chance.nextInt(PARTS - IN_A_CASE));
             List<Integer> order = IntStream.range(0, PARTS).boxed().collect(Collectors.toList());
@@ -94,6 +96,7 @@ class GateLivesIT {
         assertThat(met)
                 .containsKeys(
                         "let in",
+                        "case let in",
                         "opened",
                         "two clerks",
                         "OUT_OF_TOLERANCE",
@@ -113,6 +116,13 @@ class GateLivesIT {
         }
         cases = works.pack(LOOSE, PARTS - 1, IN_A_CASE);
         packed.set(LOOSE, PARTS);
+    }
+
+    /** Chance seldom does this, and on which runs it does depends on the races of two clerks. */
+    private void letInCaseWithBadPart() {
+        int index = bad.nextSetBit(LOOSE);
+        note(index, answer(Role.CLERK, gates.getFirst(), GateScanInput.of(label(index))));
+        letIn(index);
     }
 
     private void live(int index) {
@@ -172,7 +182,7 @@ class GateLivesIT {
     private void note(int index, GateScanService.Answer answer) {
         meet("scans");
         if (answer instanceof GateScanService.Decided decided) {
-            lastScan.put(index, decided.scan().id());
+            lastScan.put(index, decided.scan());
             if (decided.scan().reasons().contains(GateRefusalReason.ALREADY_RECEIVED)) {
                 scannedWhenIn.set(index);
             }
@@ -206,18 +216,23 @@ class GateLivesIT {
         }
     }
 
+    /** A second person overrules the last decision about a loose part, or about the whole case of a packed one. */
     private void letIn(int index) {
+        Optional<GateScan> scan = Optional.ofNullable(lastScan.get(index));
         if (works.clerk(
                                 GateOverrideService.class,
-                                gateOverrideService ->
-                                        gateOverrideService.ask(lastScan.getOrDefault(index, ""), "needed"))
+                                gateOverrideService -> gateOverrideService.ask(
+                                        scan.map(GateScan::id).orElse(""), "needed"))
                         instanceof GateOverrideService.Asked asked
                 && works.admin(
                                 ApprovalService.class,
                                 approvalService -> approvalService.decide(asked.approvalId(), true))
                         instanceof ApprovalService.Decided) {
-            cameIn(index, !recalled.get(index) && !sentBack.get(index) && !packed.get(index));
-            meet("let in");
+            assertThat(scan.flatMap(GateScan::unit).isPresent())
+                    .as("seed %d: part %d is let in with its case exactly if it is packed", SEED, index)
+                    .isEqualTo(packed.get(index));
+            together(index).forEach(part -> cameIn(part, !recalled.get(part) && !sentBack.get(part)));
+            meet(packed.get(index) ? "case let in" : "let in");
         }
     }
 
