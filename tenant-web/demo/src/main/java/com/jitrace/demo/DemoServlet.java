@@ -2,7 +2,6 @@ package com.jitrace.demo;
 
 import com.jitrace.app.start.DemoSettings;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.security.address.ClientAddress;
 import com.jitrace.app.web.template.Templates;
 import jakarta.inject.Inject;
@@ -54,7 +53,7 @@ public class DemoServlet extends HttpServlet {
         String address = request.getScheme() + "://" + request.getHeader("Host");
         templates.answer(
                 "tour.jte",
-                Map.of("text", Texts.in(language), "tour", new DemoTour(settings, address)),
+                Map.of("text", DemoTour.textsIn(language), "tour", new DemoTour(settings, address)),
                 request,
                 response);
     }

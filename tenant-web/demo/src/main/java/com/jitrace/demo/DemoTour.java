@@ -3,6 +3,7 @@ package com.jitrace.demo;
 import com.jitrace.app.goods.code.QrLabel;
 import com.jitrace.app.start.DemoSettings;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -99,5 +100,10 @@ public final class DemoTour {
     private static String picture(DemoFile.Item item) {
         String svg = QrLabel.svg(item.url(), item.gtin(), item.serial());
         return "data:image/svg+xml;base64," + Base64.getEncoder().encodeToString(svg.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns the application's texts together with those of the tour. */
+    static Texts textsIn(Language language) {
+        return Texts.in(language).with("com.jitrace.demo.tour", DemoTour.class.getClassLoader());
     }
 }

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The languages of the consumers' pages: the console's, one for each file in {@code languages/}, and the operator's. English fills their gaps. */
@@ -166,14 +167,17 @@ public final class Languages {
     }
 
     private static Map<String, String> ofAreas(Language language) {
-        ResourceBundle.Control exact =
-                ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES);
         Map<String, String> texts = new HashMap<>();
         for (String area : Texts.AREAS) {
-            ResourceBundle bundle = ResourceBundle.getBundle(
-                    "com.jitrace.app.text." + area, language.locale(), Languages.class.getClassLoader(), exact);
-            bundle.keySet().forEach(key -> texts.put(key, bundle.getString(key)));
+            texts.putAll(ofBundle("com.jitrace.app.text." + area, language, Languages.class.getClassLoader()));
         }
         return Map.copyOf(texts);
+    }
+
+    static Map<String, String> ofBundle(String name, Language language, ClassLoader loader) {
+        ResourceBundle.Control exact =
+                ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES);
+        ResourceBundle bundle = ResourceBundle.getBundle(name, language.locale(), loader, exact);
+        return bundle.keySet().stream().collect(Collectors.toMap(key -> key, bundle::getString));
     }
 }

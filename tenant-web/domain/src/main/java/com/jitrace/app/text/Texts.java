@@ -5,6 +5,7 @@ import java.text.NumberFormat;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -56,7 +57,6 @@ public final class Texts {
             "restore",
             "routes",
             "sdk",
-            "tour",
             "transports",
             "trade");
     private static final Logger LOG = Logger.getLogger(Texts.class.getName());
@@ -69,6 +69,19 @@ public final class Texts {
         this.language = Languages.best(wanted);
         this.wanted = wanted;
         this.texts = Languages.textsOf(language);
+    }
+
+    private Texts(Texts others, Map<String, String> texts) {
+        this.language = others.language;
+        this.wanted = others.wanted;
+        this.texts = texts;
+    }
+
+    /** Adds the texts of a module outside the application, which has its own bundle for each language of the console. */
+    public Texts with(String bundleName, ClassLoader loader) {
+        Map<String, String> all = new HashMap<>(texts);
+        all.putAll(Languages.ofBundle(bundleName, language, loader));
+        return new Texts(this, all);
     }
 
     /** In the nearest installed language. */
