@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.text.StringEscapeUtils;
 
 /** Draws one label as SVG in its real size. Texts state their width, because the viewer may have only a wider font. */
 public final class SvgLabel {
@@ -43,7 +44,7 @@ public final class SvgLabel {
                         text.baseline(),
                         text.size(),
                         typesetter.width(text.line(), text.size()),
-                        text.line().replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;"));
+                        StringEscapeUtils.escapeXml10(text.line()));
             case LabelElement.Box box -> "<rect " + area(box.x(), box.y(), box.width(), box.height()) + "/>";
             case LabelElement.Image image ->
                 "<image " + area(image.x(), image.y(), image.width(), image.height())

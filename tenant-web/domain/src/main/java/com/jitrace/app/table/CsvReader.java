@@ -43,8 +43,8 @@ final class CsvReader {
             throw new UnreadableTableException("table.other-format");
         }
         SpreadsheetTableLocator grid = new SpreadsheetTableLocator(kind, false);
-        TextEncoding encoding = TextEncoding.of(bytes, codePage, candidate -> bestLikeness(bytes, candidate, kind));
-        encoding.check(bytes).ifPresent(grid::note);
+        TextEncoding encoding =
+                TextEncoding.of(bytes, codePage, candidate -> bestLikeness(bytes, candidate, kind), grid::note);
         Charset charset = encoding.charset();
         try {
             String sample = sample(text(bytes, charset));

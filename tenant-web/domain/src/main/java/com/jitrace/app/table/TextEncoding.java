@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -54,16 +55,26 @@ public record TextEncoding(Charset charset, boolean isSure) {
     private static final Pattern LINE_END = Pattern.compile("\r\n?|\n");
 
     /**
+     * Refuses a file that is not whole text in its encoding.
+     *
      * @param named the code page that a person or program chose, or ""; it does not apply to a file in Unicode
      * @param headerLikeness how well the file's header fits when it is read in an encoding
+     * @param notes gets the note that names a code page, with a sample
      */
-    static TextEncoding of(byte[] bytes, String named, ToIntFunction<Charset> headerLikeness)
+    static TextEncoding of(
+            byte[] bytes, String named, ToIntFunction<Charset> headerLikeness, Consumer<LocalisableMessage> notes)
             throws UnreadableTableException {
         Optional<Charset> chosen = named.isEmpty() ? Optional.empty() : Optional.of(charsetCalled(named));
-        if (isUnicode(bytes)) {
-            return new TextEncoding(unicodeOf(bytes), true);
+        Charset unicode = unicodeOf(bytes);
+        Optional<CharBuffer> text = decode(bytes, unicode);
+        if (text.isPresent() || claimsUnicode(bytes)) {
+            requireWhole(text);
+            return new TextEncoding(unicode, true);
         }
-        return chosen.isPresent() ? new TextEncoding(chosen.get(), true) : detect(bytes, headerLikeness);
+        TextEncoding codePage =
+                chosen.isPresent() ? new TextEncoding(chosen.get(), true) : detect(bytes, headerLikeness);
+        codePage.note(requireWhole(decode(bytes, codePage.charset))).ifPresent(notes);
+        return codePage;
     }
 
     /** The code page in which a spreadsheet program on a computer of this language saves CSV. */
@@ -106,10 +117,8 @@ public record TextEncoding(Charset charset, boolean isSure) {
                         || (best.equals(CHINESE) && confidences.getOrDefault(best, 0) >= SURE_CONFIDENCE_MIN));
     }
 
-    /** Refuses a file that is not whole text in this encoding. Returns the note that names a code page, with a sample. */
-    Optional<LocalisableMessage> check(byte[] bytes) throws UnreadableTableException {
-        CharBuffer text = decode(bytes, charset)
-                .filter(decoded -> decoded.chars().noneMatch(c -> c == 0))
+    private static CharBuffer requireWhole(Optional<CharBuffer> decoded) throws UnreadableTableException {
+        CharBuffer text = decoded.filter(all -> all.chars().noneMatch(c -> c == 0))
                 .orElseThrow(() -> new UnreadableTableException("table.encoding"));
         Optional<MatchResult> lost = LOST_LETTER.matcher(text).results().findFirst();
         if (lost.isPresent()) {
@@ -121,13 +130,14 @@ public record TextEncoding(Charset charset, boolean isSure) {
                                     .count()
                             + 1);
         }
-        return charset.equals(unicodeOf(bytes))
-                ? Optional.empty()
-                : SAMPLE.matcher(text)
-                        .results()
-                        .findFirst()
-                        .map(sample -> LocalisableMessage.of(
-                                isSure ? SURE_NOTE : UNSURE_NOTE, sample.group(), charset.name()));
+        return text;
+    }
+
+    private Optional<LocalisableMessage> note(CharBuffer text) {
+        return SAMPLE.matcher(text)
+                .results()
+                .findFirst()
+                .map(sample -> LocalisableMessage.of(isSure ? SURE_NOTE : UNSURE_NOTE, sample.group(), charset.name()));
     }
 
     /** The name of the code page in which the table was read; empty for Unicode and workbooks. */
@@ -161,11 +171,9 @@ public record TextEncoding(Charset charset, boolean isSure) {
         }
     }
 
-    /** Whether the file is well-formed UTF-8 or UTF-16, or claims by its byte order mark to be. */
-    public static boolean isUnicode(byte[] bytes) {
-        return head(bytes).startsWith("\u00EF\u00BB\u00BF")
-                || !unicodeOf(bytes).equals(StandardCharsets.UTF_8)
-                || fits(bytes, StandardCharsets.UTF_8);
+    /** Whether the first bytes are a byte order mark, or show UTF-16. */
+    private static boolean claimsUnicode(byte[] bytes) {
+        return head(bytes).startsWith("\u00EF\u00BB\u00BF") || !unicodeOf(bytes).equals(StandardCharsets.UTF_8);
     }
 
     /** Returns UTF-16 if the first bytes show it, and otherwise UTF-8. */

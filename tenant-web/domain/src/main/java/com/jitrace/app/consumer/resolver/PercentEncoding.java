@@ -2,11 +2,11 @@ package com.jitrace.app.consumer.resolver;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import org.apache.hc.core5.net.PercentCodec;
 
 /** Percent-encoding of paths and queries (RFC 3986, section 2.1); invalid escapes stay unchanged. */
 final class PercentEncoding {
     private static final String HEX = "0123456789abcdef";
-    private static final String PLAIN = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._~";
 
     private PercentEncoding() {}
 
@@ -36,14 +36,6 @@ final class PercentEncoding {
     }
 
     static String encode(String text) {
-        StringBuilder out = new StringBuilder();
-        for (byte b : text.getBytes(StandardCharsets.UTF_8)) {
-            if (PLAIN.indexOf(b) >= 0) {
-                out.append((char) b);
-            } else {
-                out.append(String.format("%%%02X", b & 0xff));
-            }
-        }
-        return out.toString();
+        return PercentCodec.encode(text, StandardCharsets.UTF_8);
     }
 }

@@ -4,6 +4,7 @@ import com.google.zxing.qrcode.encoder.ByteMatrix;
 import com.jitrace.app.label.Barcode;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.apache.commons.text.StringEscapeUtils;
 
 /** A label for printing: the Digital Link as a QR code (ISO/IEC 18004) above its text, as SVG with one path. */
 public final class QrLabel {
@@ -52,7 +53,7 @@ public final class QrLabel {
             double letters =
                     Math.min(lettersMax, letterModules(List.of(line.replaceAll("[^\\x00-\\u2e7f]", "mm")), size));
             svg.append(text(
-                    line.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;"),
+                    StringEscapeUtils.escapeXml10(line),
                     size,
                     size + 2 * TEXT_MODULES + (i + 1) * (TEXT_MODULES + 1),
                     letters));

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.trace;
 
 import java.util.List;
+import org.apache.commons.text.StringEscapeUtils;
 
 /**
  * Draws a trace as SVG: levels from left to right, one row for each stop, and a line to the previous stop. Stops from which the trace can continue
@@ -141,10 +142,6 @@ final class TraceTreeDrawing {
     }
 
     static String escaped(String text) {
-        return text.replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;")
-                .replace("\"", "&quot;")
-                .replace("'", "&#39;");
+        return StringEscapeUtils.escapeXml10(text);
     }
 }
