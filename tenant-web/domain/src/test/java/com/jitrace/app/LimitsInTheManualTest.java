@@ -120,7 +120,7 @@ class LimitsInTheManualTest {
                 "docs/protect/cases.md; | note, question, answer, reason | {channel.casework.CaseTimelineEntry.WORDS_CHARACTERS_MAX} characters |",
                 "docs/protect/cases.md; | steps of a case | {channel.casework.CaseTimelineRepository.ENTRIES_MAX},",
                 "docs/protect/cases.md; | photos of a case | {channel.casework.CaseworkService.PHOTOS_MAX},",
-                "docs/protect/cases.md; | ranges of items | {channel.casefacts.CaseFactQueries.STRETCHES_MAX} in a case, {channel.question.AlertPartnerQuestionService.LINES_MAX} in a question, {channel.evidence.EvidencePdf.LINES_MAX} in a PDF |",
+                "docs/protect/cases.md; | ranges of items | {channel.casefacts.CaseFactReader.STRETCHES_MAX} in a case, {channel.question.AlertPartnerQuestionService.LINES_MAX} in a question, {channel.evidence.EvidencePdf.LINES_MAX} in a PDF |",
                 "docs/protect/cases.md; | reports closed at once | {consumer.report.ProblemReportHandlingService.CLOSED_REPORTS_MAX} |",
                 "docs/protect/cases.md; {channel.evidence.EvidencePdfOptions.REPORTS_MAX} reports, {channel.evidence.AlertEvidenceFileService.PROOFS_MAX} proofs",
                 "docs/trace/movements.md; | cases released and packed in one step | {goods.packing.CasePackingService.CASES_MAX} |",

@@ -3,13 +3,17 @@ package com.jitrace.app;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.rules.CompiledClasses;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.domain.JavaType;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.LockModeType;
 import java.io.IOException;
@@ -62,6 +66,30 @@ class DataAccessTest {
                 .callMethodWhere(DescribedPredicate.describe("writes rows", DataAccessTest::writesRows))
                 .because("a class that changes a table is its repository")
                 .check(BUILT);
+    }
+
+    /** The subqueries of {@code sync} are the only way for other packages to join the read model. */
+    @Test
+    void onlySyncHandsOutSql() {
+        Set<String> members = BUILT.stream()
+                .filter(type -> !DATABASE_PACKAGES.contains(type.getPackageName()))
+                .filter(type -> !type.getPackageName().startsWith("com.jitrace.app.sync."))
+                .filter(type -> !type.getModifiers().contains(JavaModifier.PRIVATE))
+                .flatMap(type -> Stream.<JavaMember>concat(
+                        type.getMethods().stream().filter(method -> involvesSql(method.getReturnType())),
+                        type.getFields().stream().filter(field -> involvesSql(field.getType()))))
+                .filter(member -> !member.getModifiers().contains(JavaModifier.PRIVATE))
+                .map(JavaMember::getFullName)
+                .collect(Collectors.toCollection(TreeSet::new));
+
+        assertThat(members)
+                .as("make these private to the class that runs the statement, or return records")
+                .isEmpty();
+    }
+
+    private static boolean involvesSql(JavaType type) {
+        return type.getAllInvolvedRawTypes().stream()
+                .anyMatch(raw -> raw.isEquivalentTo(Sql.class) || raw.isEquivalentTo(SqlList.class));
     }
 
     private static boolean writesRows(JavaMethodCall call) {

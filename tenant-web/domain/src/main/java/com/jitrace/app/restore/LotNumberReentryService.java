@@ -12,10 +12,10 @@ import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.release.UnnamedLotQueries;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.SaveResult;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.LocalDate;
@@ -102,17 +102,13 @@ public class LotNumberReentryService {
     /** A lot can have more items and batches than one record may name. */
     private static List<GoodsSelection> portions(List<UnnamedLotQueries.Range> ranges) {
         ItemSet all = ItemSet.of(ranges.stream()
-                .map(range ->
-                        new ItemSet.Stretch(range.ref(), new ItemStateRun.Span(range.firstIndex(), range.lastIndex())))
+                .map(range -> new ItemNumberRange(range.ref(), range.firstIndex(), range.lastIndex()))
                 .toList());
         return all.items().stream()
                 .flatMap(batch -> ItemListJoiner.portions(List.of(batch)).stream())
                 .<GoodsSelection>map(portion ->
                         new GoodsSelection.OfRanges(ItemSet.ofItems(portion).stretches().stream()
-                                .map(one -> new GoodsSelection.Range(
-                                        one.ref(),
-                                        one.span().first(),
-                                        one.span().last()))
+                                .map(one -> new GoodsSelection.Range(one.ref(), one.first(), one.last()))
                                 .toList()))
                 .toList();
     }

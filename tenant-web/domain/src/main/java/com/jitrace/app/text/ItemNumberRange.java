@@ -48,6 +48,31 @@ public record ItemNumberRange(String ref, int first, int last) {
                 .collect(Collectors.joining(", "));
     }
 
+    public static ItemNumberRange of(String ref, IndexSpan span) {
+        return new ItemNumberRange(ref, span.first(), span.last());
+    }
+
+    public IndexSpan span() {
+        return new IndexSpan(first, last);
+    }
+
+    public int count() {
+        return span().count();
+    }
+
+    public boolean contains(String batch, int index) {
+        return ref.equals(batch) && span().contains(index);
+    }
+
+    public boolean overlaps(ItemNumberRange other) {
+        return ref.equals(other.ref) && span().overlaps(other.span());
+    }
+
+    /** Returns the name that programs write, such as {@code 7F3KQ/12} or {@code 7F3KQ/12-19}. */
+    public String name() {
+        return ref + "/" + first + (last > first ? "-" + last : "");
+    }
+
     public boolean isOne() {
         return first == last;
     }

@@ -4,7 +4,6 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -42,32 +41,16 @@ public class AlertQueries {
     }
 
     public ListRows<Alert> page(AlertFilter filter, ListQuery query) {
-        SqlList list = new SqlList(
-                        "a.id",
-                        Sql.of(
-                                "alert a WHERE ?",
-                                AlertRepository.condition(
-                                        filter, unitOfWork.user().accountId())),
-                        filter.order().columns)
-                .sortable("what", "a.kind")
-                .sortable("product", "(SELECT name FROM product WHERE id = a.product_id)")
-                .sortable("signs", "a.strength")
-                .sortable("changed", "a.changed_at");
         return unitOfWork
-                .inTransaction(() -> list.keys(session, query))
-                .load(ids -> unitOfWork.inTransaction(() -> alertRepository.where(SqlList.inOrder("a.id", ids))));
+                .inTransaction(
+                        () -> alertRepository.pageIds(filter, unitOfWork.user().accountId(), query))
+                .load(ids -> unitOfWork.inTransaction(() -> alertRepository.findInOrder(ids)));
     }
 
-    /** The beginning of the open alerts, for an overview that need not count them. */
+    /** Returns the strongest open alerts without counting the others. */
     public List<Alert> strongestOpen(int rowsMax) {
-        Sql condition =
-                AlertRepository.condition(AlertFilter.OPEN, unitOfWork.user().accountId());
-        Sql query = Sql.of(
-                "? ORDER BY ? LIMIT ?",
-                condition,
-                Sql.of(AlertFilter.Order.STRONGEST.columns),
-                Math.min(rowsMax, ROWS_MAX));
-        return unitOfWork.inTransaction(() -> alertRepository.where(query));
+        return unitOfWork.inTransaction(
+                () -> alertRepository.strongestOpen(unitOfWork.user().accountId(), Math.min(rowsMax, ROWS_MAX)));
     }
 
     public Optional<Alert> find(long id) {

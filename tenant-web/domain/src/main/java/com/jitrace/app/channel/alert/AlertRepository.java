@@ -1,5 +1,8 @@
 package com.jitrace.app.channel.alert;
 
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -33,7 +36,7 @@ public class AlertRepository {
         return where(Sql.of("a.id = ?", id)).stream().findFirst();
     }
 
-    /** The same, and keeps others from changing it until the transaction ends. */
+    /** Finds the alert, and keeps others from changing it until the transaction ends. */
     public Optional<Alert> lock(long id) {
         return Sql.of("SELECT id FROM alert WHERE id = ? FOR UPDATE", id)
                         .texts(session)
@@ -162,7 +165,7 @@ public class AlertRepository {
     }
 
     /** @param condition on the alert {@code a}, its {@code product} and its {@code partner}, with order and limit */
-    List<Alert> where(Sql condition) {
+    private List<Alert> where(Sql condition) {
         return Sql.of(
                         "SELECT a.*, COALESCE(partner.name, '') AS partner_name, COALESCE(product.name, '') AS product_name,"
                                 + " COALESCE(product.unit, '') AS product_unit,"
@@ -257,8 +260,8 @@ public class AlertRepository {
                 .list(session, row -> row.getLong("id"));
     }
 
-    /** On the alert {@code a}; the account is the one that "me" stands for. */
-    static Sql condition(AlertFilter filter, String account) {
+    /** Returns the condition on the alert {@code a}. The account is the one that "me" stands for. */
+    private static Sql condition(AlertFilter filter, String account) {
         String anywhere = Sql.containing(filter.text());
         return Sql.of(filter.open() ? "a.closed_as = 0" : "a.closed_as > 0")
                 .andIf(
@@ -281,5 +284,26 @@ public class AlertRepository {
                         anywhere,
                         Sql.ascii(filter.text()),
                         Sql.ascii(filter.text()));
+    }
+
+    ListRows<String> pageIds(AlertFilter filter, String account, ListQuery query) {
+        return new SqlList("a.id", Sql.of("alert a WHERE ?", condition(filter, account)), filter.order().columns)
+                .sortable("what", "a.kind")
+                .sortable("product", "(SELECT name FROM product WHERE id = a.product_id)")
+                .sortable("signs", "a.strength")
+                .sortable("changed", "a.changed_at")
+                .keys(session, query);
+    }
+
+    List<Alert> findInOrder(List<String> ids) {
+        return where(SqlList.inOrder("a.id", ids));
+    }
+
+    List<Alert> strongestOpen(String account, int rowsMax) {
+        return where(Sql.of(
+                "? ORDER BY ? LIMIT ?",
+                condition(AlertFilter.OPEN, account),
+                Sql.of(AlertFilter.Order.STRONGEST.columns),
+                rowsMax));
     }
 }

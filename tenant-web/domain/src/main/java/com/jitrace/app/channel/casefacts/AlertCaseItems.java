@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * The items of a case, by shipment, pallet and case.
  *
- * @param cut whether the alert has more than {@link CaseFactQueries#STRETCHES_MAX} stretches, of which only the first are here
+ * @param cut whether the alert has more than {@link CaseFactReader#STRETCHES_MAX} stretches, of which only the first are here
  */
 public record AlertCaseItems(List<CaseItemGroup> lines, boolean cut) {
     /** What one shipment brought of these items. */

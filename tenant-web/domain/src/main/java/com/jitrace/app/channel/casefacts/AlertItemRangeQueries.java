@@ -2,27 +2,186 @@ package com.jitrace.app.channel.casefacts;
 
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFinding;
+import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportRepository;
 import com.jitrace.app.consumer.scananalysis.CheckConcern;
 import com.jitrace.app.consumer.scananalysis.CheckSightingRepository;
+import com.jitrace.app.consumer.scananalysis.CityCheckQueries;
 import com.jitrace.app.consumer.scananalysis.DiversionDestinationQueries;
-import com.jitrace.app.goods.arrival.DeliveryStateQueries;
-import com.jitrace.app.goods.mark.GoodsMarkRepository;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.supply.hold.HeldGoodsSaleQueries;
+import com.jitrace.app.sync.readmodel.DeliveryStateQueries;
+import com.jitrace.app.sync.readmodel.ItemQueries;
 import com.jitrace.app.sync.readmodel.PartnerStockQueries;
 import com.jitrace.app.sync.readmodel.ReturnByNonSellerQueries;
 import com.jitrace.app.sync.readmodel.StockQueries;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
+import org.hibernate.Session;
 
-/** Says in SQL which items an alert is about. */
+/**
+ * Finds the items that an alert is about, and their checks and reports, in the caller's transaction on the brand's database. Times are
+ * milliseconds since 1970.
+ */
 @Dependent
-class AlertItemRangeQueries {
+public class AlertItemRangeQueries {
     private static final String HOLDER = "IF(a.withheld_partner = '', a.partner, a.withheld_partner)";
 
-    /** A query with the columns ref, first_index, last_index, places (as {@link CheckPlace} stores them) and holder. Its rows may overlap. */
-    Sql of(Alert alert, long now) {
+    /** Most pairs of day and place; the newest are kept. */
+    private static final int CHECK_ROWS_MAX = 2_000;
+
+    /**
+     * Items that were sold together while they were on hold.
+     *
+     * @param cause the id of their hold
+     * @param places the region of the sale
+     * @param holder the seller's party
+     */
+    public record HeldSale(String cause, String ref, int firstIndex, int lastIndex, String places, String holder) {}
+
+    private final Session session;
+    private final CityCheckQueries cityCheckQueries;
+    private final DiversionDestinationQueries diversionDestinationQueries;
+    private final DecidedCaseRepository decidedCaseRepository;
+    private final ProblemReportRepository problemReportRepository;
+
+    @Inject
+    AlertItemRangeQueries(
+            Session session,
+            CityCheckQueries cityCheckQueries,
+            DiversionDestinationQueries diversionDestinationQueries,
+            DecidedCaseRepository decidedCaseRepository,
+            ProblemReportRepository problemReportRepository) {
+        this.session = session;
+        this.cityCheckQueries = cityCheckQueries;
+        this.diversionDestinationQueries = diversionDestinationQueries;
+        this.decidedCaseRepository = decidedCaseRepository;
+        this.problemReportRepository = problemReportRepository;
+    }
+
+    List<AlertItemShipmentQueries.Stretch> stretches(Alert alert, long now, int rowsMax) {
+        return Sql.of("SELECT * FROM (?) s ORDER BY ref, first_index LIMIT ?", itemsOf(alert, now), rowsMax)
+                .list(
+                        session,
+                        row -> new AlertItemShipmentQueries.Stretch(
+                                row.getString("ref"),
+                                row.getInt("first_index"),
+                                row.getInt("last_index"),
+                                CheckPlace.read(row.getString("places")),
+                                row.getString("holder")));
+    }
+
+    List<DailyCheckCount> checks(Alert alert, long now) {
+        return checks(itemsOf(alert, now));
+    }
+
+    /** Returns the checks of any one item, newest first. */
+    public List<DailyCheckCount> checksOf(String ref, int index) {
+        return checks(Sql.of(
+                "SELECT ref, item_index AS first_index, item_index AS last_index FROM item_check_sum WHERE ref = ? AND item_index = ?",
+                ref,
+                index));
+    }
+
+    private List<DailyCheckCount> checks(Sql items) {
+        return DailyCheckCount.withCities(checksByRegion(items), cityCheckQueries.byDay(items, CHECK_ROWS_MAX))
+                .limit(CHECK_ROWS_MAX)
+                .toList();
+    }
+
+    private List<DailyCheckCount> checksByRegion(Sql items) {
+        Sql rows = Sql.of(
+                "(SELECT DISTINCT d.* FROM (?) s JOIN item_check_day d ON d.ref = s.ref AND d.item_index BETWEEN s.first_index AND s.last_index) c",
+                items);
+        return Sql.of(
+                        "SELECT epoch_day, place, guessed, SUM(checks) AS total FROM ? GROUP BY epoch_day, place, guessed HAVING total > 0"
+                                + " ORDER BY epoch_day DESC, total DESC, place, guessed LIMIT ?",
+                        rows,
+                        CHECK_ROWS_MAX)
+                .list(
+                        session,
+                        row -> new DailyCheckCount(
+                                LocalDate.ofEpochDay(row.getLong("epoch_day")),
+                                new CheckPlace(row.getString("place"), row.getBoolean("guessed")),
+                                row.getInt("total")));
+    }
+
+    /** Returns the first of the alert's items that were checked or reported, so that their codes are no longer secret. */
+    public List<ItemNumberRange> seenItems(Alert alert, long now, int itemsMax) {
+        Sql items = itemsOf(alert, now);
+        return Sql.of(
+                        "SELECT c.ref, c.item_index FROM (?) s JOIN item_check_sum c ON c.ref = s.ref AND c.item_index BETWEEN s.first_index AND s.last_index WHERE c.checks > 0"
+                                + " UNION SELECT o.ref, o.item_index FROM (?) s JOIN problem_report o ON o.ref = s.ref AND o.item_index BETWEEN s.first_index AND s.last_index"
+                                + " ORDER BY 1, 2 LIMIT ?",
+                        items,
+                        items,
+                        itemsMax)
+                .list(
+                        session,
+                        row -> new ItemNumberRange(
+                                row.getString("ref"), row.getInt("item_index"), row.getInt("item_index")));
+    }
+
+    public ListRows<String> reportIds(Alert alert, long now, ListQuery query) {
+        return problemReportRepository.listed(isReportOf(alert, now), query);
+    }
+
+    public List<ProblemReport> reports(Alert alert, long now, int offset, int rowsMax) {
+        return problemReportRepository.list(isReportOf(alert, now), offset, rowsMax);
+    }
+
+    /** Returns those of these reports that belong to the case, newest first. */
+    public List<ProblemReport> reportsAmong(Alert alert, long now, Collection<String> ids, int rowsMax) {
+        return problemReportRepository.newest(
+                isReportOf(alert, now)
+                        .andIf(true, "r.id IN (?)", ids.stream().map(Sql::ascii).toList()),
+                rowsMax);
+    }
+
+    public List<String> unclosedReportIds(Alert alert, long now, long until, int rowsMax) {
+        return problemReportRepository.unclosed(
+                isReportOf(alert, now).andIf(true, "r.reported_at <= ?", until), rowsMax);
+    }
+
+    /** A case's reports are those that were attached, and those about its items that came before it was decided. */
+    private Sql isReportOf(Alert alert, long now) {
+        return Sql.of(
+                "r.id IN (SELECT id FROM (SELECT report_id AS id FROM case_report WHERE alert_id = ? UNION SELECT o.id FROM (?) s"
+                        + " JOIN problem_report o ON o.ref = s.ref AND o.item_index BETWEEN s.first_index AND s.last_index WHERE o.reported_at <= ?) attached)",
+                alert.id(),
+                itemsOf(alert, now),
+                alert.isOpen() ? Long.MAX_VALUE : alert.changedAt());
+    }
+
+    /** Returns the sales that were recorded under the holds that are in force. */
+    public List<HeldSale> salesUnderHolds() {
+        return Sql.of("? ORDER BY cause, ref, first_index", soldUnder(Sql.of("h.lifted_at = 0")))
+                .list(session, HeldSale.class);
+    }
+
+    private static Sql soldUnder(Sql holds) {
+        return StockQueries.soldAmong(Sql.of("""
+                SELECT h.id AS cause, h.target AS ref, h.first_index, h.last_index, h.placed_at AS since FROM part_hold h WHERE h.scope = 'items' AND ?
+                UNION ALL
+                SELECT h.id, r.ref, r.first_index, r.last_index, h.placed_at FROM part_hold h JOIN (?) r ON r.lot = h.target WHERE h.scope = 'lot' AND ?""", holds, ItemQueries.rangesWithLot(), holds));
+    }
+
+    /** Selects {@code ref, first_index, last_index}. A decided case has the items of its decision. */
+    private Sql itemsOf(Alert alert, long now) {
+        return decidedCaseRepository.hasAllItems(alert)
+                ? Sql.of("SELECT ref, first_index, last_index FROM decided_case_item WHERE alert_id = ?", alert.id())
+                : presentItems(alert, now);
+    }
+
+    /** Selects {@code ref, first_index, last_index, holder}, and {@code places} as {@link CheckPlace} stores them. The rows may overlap. */
+    private Sql presentItems(Alert alert, long now) {
         AlertFinding finding = alert.finding();
         AlertFinding.Goods goods = finding.goods();
         Sql item = Sql.of(
@@ -46,11 +205,11 @@ class AlertItemRangeQueries {
             case LOST_GOODS_CHECKED ->
                 sighted(
                         CheckConcern.LOST,
-                        CheckSightingRepository.among(
-                                GoodsMarkRepository.lostItems(Long.parseLong(finding.subject()))));
-            case LOST_GOODS_RECORDED ->
-                StockQueries.handledAmong(GoodsMarkRepository.lostItems(Long.parseLong(finding.subject())));
-            case HELD_GOODS_SOLD -> HeldGoodsSaleQueries.ofHold(finding.subject());
+                        Sql.of(
+                                "EXISTS (SELECT 1 FROM (?) r WHERE r.ref = item_sighting.ref AND item_sighting.item_index BETWEEN r.first_index AND r.last_index)",
+                                ofMark(finding)));
+            case LOST_GOODS_RECORDED -> StockQueries.handledAmong(ofMark(finding));
+            case HELD_GOODS_SOLD -> soldUnder(Sql.of("h.id = ?", finding.subject()));
             case STOPPED_GOODS_SOLD -> soldWhileStopped(finding.subject().split(" ", 2)[0], goods.ref());
             case TEST_PURCHASE, SHOP_VISIT -> seenAtSeller(alert);
             case MISSING_GOODS_CHECKED -> sighted(CheckConcern.MISSING, ofLot(finding));
@@ -86,19 +245,34 @@ class AlertItemRangeQueries {
         };
     }
 
-    private static Sql diverted(Alert alert) {
+    private Sql diverted(Alert alert) {
         AlertFinding finding = alert.finding();
         if (finding.destination().isEmpty()) {
             return finding.isOfPartner() ? ofPartner(alert) : ofLot(finding);
         }
         boolean oneLot =
                 !finding.goods().lot().isEmpty() || !finding.goods().ref().isEmpty();
+        Stream<Sql> places = diversionDestinationQueries
+                .placesOn(new DiversionDestinationQueries.Route(
+                        finding.partner(), finding.destination().get()))
+                .stream()
+                .map(one -> Sql.of(
+                        "(place, origin, division, guessed, abroad) = (?)",
+                        List.of(one.place(), one.origin(), one.division(), one.guessed(), one.abroad())));
         return (oneLot ? ofLot(finding) : ofPartner(alert))
                 .andIf(
                         true,
                         "?",
-                        DiversionDestinationQueries.in(
-                                List.of(finding.destination().get())));
+                        Sql.joined(
+                                " OR ",
+                                Stream.concat(Stream.of(Sql.of("FALSE")), places)
+                                        .toList()));
+    }
+
+    private static Sql ofMark(AlertFinding finding) {
+        return Sql.of(
+                "SELECT i.*, m.marked_at AS since FROM goods_mark_item i JOIN goods_mark m ON m.id = i.mark_id WHERE m.id = ?",
+                Long.parseLong(finding.subject()));
     }
 
     private static Sql ofPartner(Alert alert) {
@@ -141,7 +315,6 @@ class AlertItemRangeQueries {
                 alert.id());
     }
 
-    /** The rows {@code ref, first_index, last_index, places, holder} of a transport's goods. */
     private static Sql ofTransport(String id) {
         return Sql.of(
                 "SELECT i.ref, i.first_index, i.last_index, t.received_in AS places, t.sender AS holder FROM transport t"
@@ -149,7 +322,6 @@ class AlertItemRangeQueries {
                 id);
     }
 
-    /** A query with the columns ref, first_index, last_index, places and holder. */
     private static Sql soldWhileStopped(String seller, String ref) {
         return Sql.of(
                 "SELECT ref, first_index, last_index, region AS places, seller AS holder FROM stopped_sale WHERE ref = ? AND seller = ?",

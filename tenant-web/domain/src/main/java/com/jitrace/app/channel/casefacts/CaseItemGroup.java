@@ -67,7 +67,7 @@ public record CaseItemGroup(
     }
 
     public int count() {
-        return items.last() - items.first() + 1;
+        return items.count();
     }
 
     boolean isPacked() {

@@ -13,14 +13,14 @@ import java.util.Optional;
 /** Copies the items and checks of the decided cases that a migration has listed; SQL alone cannot find them. */
 @ApplicationScoped
 class DecidedCaseCopyTask implements ScheduledTask {
-    /** Other organisations have their turn then. */
+    /** After so many cases, other organisations have their turn. */
     private static final int CASES_PER_RUN_MAX = 100;
 
     private final UnitOfWork unitOfWork;
     private final Databases databases;
     private final AlertRepository alertRepository;
     private final DecidedCaseRepository decidedCaseRepository;
-    private final CaseFactQueries.Factory caseFactQueriesFactory;
+    private final CaseFactReader caseFactReader;
 
     @Inject
     DecidedCaseCopyTask(
@@ -28,12 +28,12 @@ class DecidedCaseCopyTask implements ScheduledTask {
             Databases databases,
             AlertRepository alertRepository,
             DecidedCaseRepository decidedCaseRepository,
-            CaseFactQueries.Factory caseFactQueriesFactory) {
+            CaseFactReader caseFactReader) {
         this.unitOfWork = unitOfWork;
         this.databases = databases;
         this.alertRepository = alertRepository;
         this.decidedCaseRepository = decidedCaseRepository;
-        this.caseFactQueriesFactory = caseFactQueriesFactory;
+        this.caseFactReader = caseFactReader;
     }
 
     @Override
@@ -52,8 +52,8 @@ class DecidedCaseCopyTask implements ScheduledTask {
     private boolean copyNext() {
         Optional<Alert> decided = decidedCaseRepository.lockPending().flatMap(alertRepository::find);
         decided.ifPresent(alert -> {
-            CaseFactQueries facts = caseFactQueriesFactory.create(alert, unitOfWork.now());
-            decidedCaseRepository.insert(alert, facts.items(), facts.checks());
+            long now = unitOfWork.now();
+            decidedCaseRepository.insert(alert, caseFactReader.items(alert, now), caseFactReader.checks(alert, now));
         });
         return decided.isPresent();
     }

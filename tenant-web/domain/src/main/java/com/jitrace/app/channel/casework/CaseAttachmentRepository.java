@@ -2,14 +2,10 @@ package com.jitrace.app.channel.casework;
 
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRepository;
-import com.jitrace.app.channel.casefacts.CaseFactQueries;
 import com.jitrace.app.consumer.report.ProblemReport;
-import com.jitrace.app.consumer.report.ProblemReportHandlingService;
 import com.jitrace.app.consumer.report.ProblemReportKind;
 import com.jitrace.app.consumer.report.ProblemReportRepository;
 import com.jitrace.app.goods.media.ReencodedPhoto;
-import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.storage.StoredFileKind;
 import com.jitrace.app.organisation.storage.StoredFileRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -144,20 +140,6 @@ class CaseAttachmentRepository {
                                 + " AND NOT EXISTS (SELECT 1 FROM case_entry e WHERE e.alert_id = a.id)",
                         AlertKind.CONSUMER_REPORT.name())
                 .texts(session);
-    }
-
-    ListRows<String> reportIds(CaseFactQueries facts, ListQuery query) {
-        return problemReportRepository.listed(facts.reports(), query);
-    }
-
-    List<ProblemReport> reports(CaseFactQueries facts, int offset, int rowsMax) {
-        return problemReportRepository.list(facts.reports(), offset, rowsMax);
-    }
-
-    List<String> unclosedReports(CaseFactQueries facts, long until) {
-        return problemReportRepository.unclosed(
-                facts.reports().andIf(true, "r.reported_at <= ?", until),
-                ProblemReportHandlingService.CLOSED_REPORTS_MAX);
     }
 
     List<Long> casesOfReport(String report) {

@@ -4,7 +4,7 @@ import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFilter;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertRepository;
-import com.jitrace.app.channel.casefacts.CaseFactQueries;
+import com.jitrace.app.channel.casefacts.CaseFactReader;
 import com.jitrace.app.channel.casefacts.DecidedCaseRepository;
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
 import com.jitrace.app.consumer.scananalysis.CodeCopyMark;
@@ -35,7 +35,7 @@ public class CaseDecisionService {
     private final AlertRepository alertRepository;
     private final CaseTimelineRepository caseTimelineRepository;
     private final CheckHistoryRepository checkHistoryRepository;
-    private final CaseFactQueries.Factory caseFactQueriesFactory;
+    private final CaseFactReader caseFactReader;
     private final DecidedCaseRepository decidedCaseRepository;
 
     @Inject
@@ -47,7 +47,7 @@ public class CaseDecisionService {
             AlertRepository alertRepository,
             CaseTimelineRepository caseTimelineRepository,
             CheckHistoryRepository checkHistoryRepository,
-            CaseFactQueries.Factory caseFactQueriesFactory,
+            CaseFactReader caseFactReader,
             DecidedCaseRepository decidedCaseRepository) {
         this.unitOfWork = unitOfWork;
         this.log = log;
@@ -56,7 +56,7 @@ public class CaseDecisionService {
         this.alertRepository = alertRepository;
         this.caseTimelineRepository = caseTimelineRepository;
         this.checkHistoryRepository = checkHistoryRepository;
-        this.caseFactQueriesFactory = caseFactQueriesFactory;
+        this.caseFactReader = caseFactReader;
         this.decidedCaseRepository = decidedCaseRepository;
     }
 
@@ -139,9 +139,8 @@ public class CaseDecisionService {
         if (decision == CaseDecision.CONFIRMED || decision == CaseDecision.COPIED) {
             alertRepository.namePartner(id);
         }
-        CaseFactQueries facts =
-                caseFactQueriesFactory.create(alertRepository.find(id).orElseThrow(), now);
-        decidedCaseRepository.insert(facts.alert(), facts.items(), facts.checks());
+        Alert decided = alertRepository.find(id).orElseThrow();
+        decidedCaseRepository.insert(decided, caseFactReader.items(decided, now), caseFactReader.checks(decided, now));
         caseTimelineRepository.add(
                 id,
                 new CaseTimelineEntry(

@@ -1,7 +1,7 @@
 package com.jitrace.app.channel.casework;
 
 import com.jitrace.app.channel.alert.Alert;
-import com.jitrace.app.channel.casefacts.CaseFactQueries;
+import com.jitrace.app.channel.casefacts.CaseFactReader;
 import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import java.util.List;
 
@@ -18,7 +18,7 @@ public record CaseFile(
         String assignee,
         List<CaseTimelineEntry> entries,
         CheckHistory history,
-        List<CaseFactQueries.WayStep> way) {
+        List<CaseFactReader.WayStep> way) {
     public CaseFile {
         entries = List.copyOf(entries);
         way = List.copyOf(way);

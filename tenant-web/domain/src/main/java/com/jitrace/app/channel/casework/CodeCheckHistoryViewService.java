@@ -2,7 +2,7 @@ package com.jitrace.app.channel.casework;
 
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertRepository;
-import com.jitrace.app.channel.casefacts.CaseFactQueries;
+import com.jitrace.app.channel.casefacts.AlertItemRangeQueries;
 import com.jitrace.app.channel.casefacts.DailyCheckCount;
 import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
@@ -33,7 +33,7 @@ public class CodeCheckHistoryViewService {
     private final CodeLookup codeLookup;
     private final ItemCodeAccessService itemCodeAccessService;
     private final AlertRepository alertRepository;
-    private final CaseFactQueries.Factory caseFactQueriesFactory;
+    private final AlertItemRangeQueries alertItemRangeQueries;
     private final CheckHistoryRepository checkHistoryRepository;
     private final CodeBatchRepository codeBatchRepository;
 
@@ -43,14 +43,14 @@ public class CodeCheckHistoryViewService {
             CodeLookup codeLookup,
             ItemCodeAccessService itemCodeAccessService,
             AlertRepository alertRepository,
-            CaseFactQueries.Factory caseFactQueriesFactory,
+            AlertItemRangeQueries alertItemRangeQueries,
             CheckHistoryRepository checkHistoryRepository,
             CodeBatchRepository codeBatchRepository) {
         this.unitOfWork = unitOfWork;
         this.codeLookup = codeLookup;
         this.itemCodeAccessService = itemCodeAccessService;
         this.alertRepository = alertRepository;
-        this.caseFactQueriesFactory = caseFactQueriesFactory;
+        this.alertItemRangeQueries = alertItemRangeQueries;
         this.checkHistoryRepository = checkHistoryRepository;
         this.codeBatchRepository = codeBatchRepository;
     }
@@ -69,7 +69,7 @@ public class CodeCheckHistoryViewService {
                 .map(item -> new CodeChecks(
                         item,
                         checkHistoryRepository.of(item.ref(), item.first(), unitOfWork.now()),
-                        caseFactQueriesFactory.checksOf(item.ref(), item.first()),
+                        alertItemRangeQueries.checksOf(item.ref(), item.first()),
                         alertRepository.ofItem(item.ref(), item.first()))));
     }
 

@@ -6,15 +6,15 @@ import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.consumer.scananalysis.CheckSightingRepository;
-import com.jitrace.app.goods.arrival.DeliveryStateQueries;
+import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
-import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.sync.readmodel.DeliveryStateQueries;
 import com.jitrace.app.sync.readmodel.PartnerStockQueries;
 import com.jitrace.app.sync.readmodel.ReturnByNonSellerQueries;
 import com.jitrace.app.sync.readmodel.StockQueries;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -26,7 +26,7 @@ import org.hibernate.Session;
 class AlertDetectionQueries {
     private static final int STRONG_FROM_MISSING_ITEMS = 100;
 
-    record ReturnedItems(ItemSet.Stretch items, String place, long leaf) {}
+    record ReturnedItems(ItemNumberRange items, String place, long leaf) {}
 
     record HandledItems(String ref, int firstIndex, int lastIndex, String places, String holder) {}
 
@@ -35,16 +35,19 @@ class AlertDetectionQueries {
 
     private final Session session;
     private final AlertRepository alertRepository;
-    private final CheckSightingRepository.Factory sightingRepositoryFactory;
+    private final CheckSightingRepository checkSightingRepository;
+    private final GoodsMarkRepository goodsMarkRepository;
 
     @Inject
     AlertDetectionQueries(
             Session session,
             AlertRepository alertRepository,
-            CheckSightingRepository.Factory sightingRepositoryFactory) {
+            CheckSightingRepository checkSightingRepository,
+            GoodsMarkRepository goodsMarkRepository) {
         this.session = session;
         this.alertRepository = alertRepository;
-        this.sightingRepositoryFactory = sightingRepositoryFactory;
+        this.checkSightingRepository = checkSightingRepository;
+        this.goodsMarkRepository = goodsMarkRepository;
     }
 
     /** Only a brand has batches, so a partner that sent goods gets no finding. */
@@ -70,22 +73,26 @@ class AlertDetectionQueries {
     }
 
     CheckSightingRepository sightingsOf(CheckSightingRepository.PartnerLot lot) {
-        return sightingRepositoryFactory.create(lot.condition());
+        return checkSightingRepository.ofLot(lot);
     }
 
     CheckSightingRepository sightingsOfLostGoods() {
-        return sightingRepositoryFactory.create(CheckSightingRepository.among(GoodsMarkRepository.lostItems()));
+        return checkSightingRepository.where(isAmong(lostItems()));
+    }
+
+    CheckSightingRepository sightingsOfTesters() {
+        return checkSightingRepository.where(isTester("item_sighting"));
     }
 
     List<Alert> openAlertsOfTesters() {
         return alertRepository.open(Sql.of(
                 "a.kind IN (?) AND ?",
                 List.of(AlertKind.COPY.name(), AlertKind.CHECKS_AFTER_SALE.name(), AlertKind.REFILL.name()),
-                GoodsMarkRepository.isTester("a")));
+                isTester("a")));
     }
 
     CheckSightingRepository sightingsSince(String party, long from) {
-        return sightingRepositoryFactory.create(Sql.of(
+        return checkSightingRepository.where(Sql.of(
                 "holder = ? AND epoch_day >= ?", party, Duration.ofMillis(from).toDays()));
     }
 
@@ -98,22 +105,17 @@ class AlertDetectionQueries {
                 .list(
                         session,
                         row -> new ReturnedItems(
-                                new ItemSet.Stretch(
-                                        ref,
-                                        new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index"))),
+                                new ItemNumberRange(ref, row.getInt("first_index"), row.getInt("last_index")),
                                 row.getString("places"),
                                 row.getLong("leaf_index")));
     }
 
     CheckSightingRepository sightingsOfMarkedGoods(long markedGoodsId) {
-        return sightingRepositoryFactory.create(
-                CheckSightingRepository.among(GoodsMarkRepository.lostItems(markedGoodsId)));
+        return checkSightingRepository.where(isAmong(lostItems(markedGoodsId)));
     }
 
     List<HandledItems> handledLostItems(long markedGoodsId) {
-        return Sql.of(
-                        "? ORDER BY ref, first_index",
-                        StockQueries.handledAmong(GoodsMarkRepository.lostItems(markedGoodsId)))
+        return Sql.of("? ORDER BY ref, first_index", StockQueries.handledAmong(lostItems(markedGoodsId)))
                 .list(session, HandledItems.class);
     }
 
@@ -121,18 +123,18 @@ class AlertDetectionQueries {
         Sql firstCause = Sql.of(
                 "SELECT IF(EXISTS (SELECT 1 FROM alert WHERE closed_as = 0) OR EXISTS (?)"
                         + " OR EXISTS (SELECT 1 FROM part_hold WHERE lifted_at = 0), 0, (SELECT COALESCE(MIN(due), ?) FROM (?) h))",
-                GoodsMarkRepository.lostItems(),
+                lostItems(),
                 ScheduledTask.NEVER,
                 PartnerStockQueries.expectedGoods());
         return firstCause.number(session);
     }
 
     CheckSightingRepository sightingsOfBatch(String batch) {
-        return sightingRepositoryFactory.create(Sql.of("ref = ?", batch));
+        return checkSightingRepository.where(Sql.of("ref = ?", batch));
     }
 
     CheckSightingRepository sightingsOfLastDays(long today, int days) {
-        return sightingRepositoryFactory.create(Sql.of("epoch_day >= ?", today - days));
+        return checkSightingRepository.where(Sql.of("epoch_day >= ?", today - days));
     }
 
     List<LateGoods> lateGoods(long now) {
@@ -156,5 +158,31 @@ class AlertDetectionQueries {
                 "SELECT partner, MAX(changed_at) AS decided_at FROM alert WHERE kind = ? AND decision NOT IN ('', ?) GROUP BY partner",
                 kind.name(),
                 Alert.ENDED);
+    }
+
+    /** Selects {@code ref, first_index, last_index, since} of the lost and stolen items. */
+    private static Sql lostItems() {
+        return Sql.of(
+                "SELECT i.*, m.marked_at AS since FROM goods_mark_item i JOIN goods_mark m ON m.id = i.mark_id WHERE m.mark IN (?)",
+                GoodsMarkKind.stoppingNames());
+    }
+
+    private static Sql lostItems(long markId) {
+        return Sql.of("? AND m.id = ?", lostItems(), markId);
+    }
+
+    private static Sql isAmong(Sql items) {
+        return Sql.of(
+                "EXISTS (SELECT 1 FROM (?) r WHERE r.ref = item_sighting.ref AND item_sighting.item_index BETWEEN r.first_index AND r.last_index)",
+                items);
+    }
+
+    /** Returns the condition that a row of this table, with {@code ref, item_index, product_id}, is about a tester. */
+    private Sql isTester(String table) {
+        return Sql.of(
+                "(" + table
+                        + ".product_id IN (?) OR EXISTS (SELECT 1 FROM goods_mark_item i JOIN goods_mark m ON m.id = i.mark_id WHERE m.mark = 'TESTER' AND i.ref = "
+                        + table + ".ref AND " + table + ".item_index BETWEEN i.first_index AND i.last_index))",
+                goodsMarkRepository.testerProductIds());
     }
 }

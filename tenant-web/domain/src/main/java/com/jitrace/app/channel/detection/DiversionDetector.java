@@ -221,7 +221,8 @@ class DiversionDetector {
         List<String> alerted = standing(party)
                 .flatMap(finding -> finding.destination().stream())
                 .toList();
-        CheckSightingRepository rest = alerted.isEmpty() ? all : all.withoutDestinations(alerted);
+        CheckSightingRepository rest =
+                alerted.isEmpty() ? all : diversionDestinationQueries.withoutDestinations(all, alerted);
         return Optional.of(count.apply(rest))
                 .filter(shares -> shares.isScattered(thresholds))
                 .filter(shares -> rest.with(CheckConcern.OUTSIDE).named().trips()

@@ -32,7 +32,6 @@ class GoodsMarkAlertListener implements DomainEventListener {
     private final ResurfacedGoodsDetector resurfacedGoodsDetector;
     private final OutsideSaleDetector outsideSaleDetector;
     private final AlertThresholdRepository alertThresholdRepository;
-    private final CheckSightingRepository.Factory sightingRepositoryFactory;
 
     @Inject
     GoodsMarkAlertListener(
@@ -42,8 +41,7 @@ class GoodsMarkAlertListener implements DomainEventListener {
             DiversionDetector diversionDetector,
             ResurfacedGoodsDetector resurfacedGoodsDetector,
             OutsideSaleDetector outsideSaleDetector,
-            AlertThresholdRepository alertThresholdRepository,
-            CheckSightingRepository.Factory sightingRepositoryFactory) {
+            AlertThresholdRepository alertThresholdRepository) {
         this.databases = databases;
         this.alertRecorder = alertRecorder;
         this.alertDetectionQueries = alertDetectionQueries;
@@ -51,7 +49,6 @@ class GoodsMarkAlertListener implements DomainEventListener {
         this.resurfacedGoodsDetector = resurfacedGoodsDetector;
         this.outsideSaleDetector = outsideSaleDetector;
         this.alertThresholdRepository = alertThresholdRepository;
-        this.sightingRepositoryFactory = sightingRepositoryFactory;
     }
 
     @Override
@@ -76,7 +73,7 @@ class GoodsMarkAlertListener implements DomainEventListener {
             CheckSightingRepository lost =
                     alertDetectionQueries.sightingsOfLostGoods().with(CheckConcern.OUTSIDE);
             CheckSightingRepository testers =
-                    sightingRepositoryFactory.ofTesters().with(CheckConcern.OUTSIDE);
+                    alertDetectionQueries.sightingsOfTesters().with(CheckConcern.OUTSIDE);
             List<CheckSightingRepository.PartnerLot> lots =
                     Stream.concat(lost.lots().stream(), testers.lots().stream()).toList();
             lost.changeTo(CheckConcern.LOST);

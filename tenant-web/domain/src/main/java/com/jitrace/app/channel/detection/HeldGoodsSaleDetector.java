@@ -3,10 +3,10 @@ package com.jitrace.app.channel.detection;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertStrength;
+import com.jitrace.app.channel.casefacts.AlertItemRangeQueries;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.goods.selection.ItemSet;
-import com.jitrace.app.supply.hold.HeldGoodsSaleQueries;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -16,18 +16,18 @@ import java.util.stream.Collectors;
 @Dependent
 class HeldGoodsSaleDetector {
 
-    private final HeldGoodsSaleQueries heldGoodsSaleQueries;
+    private final AlertItemRangeQueries alertItemRangeQueries;
     private final AlertNameQueries alertNameQueries;
 
     @Inject
-    HeldGoodsSaleDetector(HeldGoodsSaleQueries heldGoodsSaleQueries, AlertNameQueries alertNameQueries) {
-        this.heldGoodsSaleQueries = heldGoodsSaleQueries;
+    HeldGoodsSaleDetector(AlertItemRangeQueries alertItemRangeQueries, AlertNameQueries alertNameQueries) {
+        this.alertItemRangeQueries = alertItemRangeQueries;
         this.alertNameQueries = alertNameQueries;
     }
 
     List<AlertFinding> findings() {
-        return heldGoodsSaleQueries.all().stream()
-                .collect(Collectors.groupingBy(HeldGoodsSaleQueries.Sale::cause))
+        return alertItemRangeQueries.salesUnderHolds().stream()
+                .collect(Collectors.groupingBy(AlertItemRangeQueries.HeldSale::cause))
                 .values()
                 .stream()
                 .flatMap(sales ->
@@ -39,15 +39,14 @@ class HeldGoodsSaleDetector {
     }
 
     /** It names a partner only if that has made all the sales. */
-    private AlertFinding finding(String product, List<HeldGoodsSaleQueries.Sale> sales) {
-        HeldGoodsSaleQueries.Sale first = sales.getFirst();
+    private AlertFinding finding(String product, List<AlertItemRangeQueries.HeldSale> sales) {
+        AlertItemRangeQueries.HeldSale first = sales.getFirst();
         ItemSet items = ItemSet.of(sales.stream()
-                .map(sale ->
-                        new ItemSet.Stretch(sale.ref(), new ItemStateRun.Span(sale.firstIndex(), sale.lastIndex())))
+                .map(sale -> new ItemNumberRange(sale.ref(), sale.firstIndex(), sale.lastIndex()))
                 .toList());
         boolean oneSeller = sales.stream().allMatch(sale -> sale.holder().equals(first.holder()));
         List<String> places = sales.stream()
-                .map(HeldGoodsSaleQueries.Sale::places)
+                .map(AlertItemRangeQueries.HeldSale::places)
                 .filter(AreaHierarchy::known)
                 .distinct()
                 .toList();

@@ -10,7 +10,7 @@ import com.jitrace.app.goods.mark.GoodsMarkDetails;
 import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.selection.ItemSet;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -62,8 +62,7 @@ class ResurfacedGoodsDetector {
             List<AlertDetectionQueries.HandledItems> steps = alertDetectionQueries.handledLostItems(loss.id());
             if (!steps.isEmpty()) {
                 ItemSet items = ItemSet.of(steps.stream()
-                        .map(step -> new ItemSet.Stretch(
-                                step.ref(), new ItemStateRun.Span(step.firstIndex(), step.lastIndex())))
+                        .map(step -> new ItemNumberRange(step.ref(), step.firstIndex(), step.lastIndex()))
                         .toList());
                 List<String> places = steps.stream()
                         .map(AlertDetectionQueries.HandledItems::places)

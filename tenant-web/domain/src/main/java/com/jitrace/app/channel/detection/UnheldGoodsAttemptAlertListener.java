@@ -19,6 +19,7 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -91,20 +92,20 @@ class UnheldGoodsAttemptAlertListener implements DomainEventListener {
 
     /** A brand learns only of its own goods, also when the partner works for several. */
     private ItemSet ownGoods(UnheldGoodsAttemptEvent attempt) {
-        Stream<ItemSet.Stretch> loose = attempt.items().stream()
-                .map(some -> new ItemSet.Stretch(some.batch(), new ItemStateRun.Span(some.first(), some.last())));
-        Stream<ItemSet.Stretch> packed = attempt.units().stream()
+        Stream<ItemNumberRange> loose =
+                attempt.items().stream().map(some -> new ItemNumberRange(some.batch(), some.first(), some.last()));
+        Stream<ItemNumberRange> packed = attempt.units().stream()
                 .flatMap(label -> unitLabelRepository.unit(label).stream())
                 .flatMap(unit -> unitRepository.contents(unit).stream())
-                .map(row -> new ItemSet.Stretch(row.ref(), row.run().span()));
+                .map(row -> ItemNumberRange.of(row.ref(), row.run().span()));
         return ItemSet.of(Stream.concat(loose, packed)
                 .filter(some -> readModelQueries.batch(some.ref()).isPresent())
                 .toList());
     }
 
-    private void store(String party, UnheldGoodsAttemptEvent attempt, ItemSet.Stretch some, long at) {
-        int first = some.span().first();
-        int last = some.span().last();
+    private void store(String party, UnheldGoodsAttemptEvent attempt, ItemNumberRange some, long at) {
+        int first = some.first();
+        int last = some.last();
         for (ItemStateRun run : ItemStateRun.within(readModelQueries.runs(some.ref(), first, last), first, last)) {
             ItemState state = run.state();
             if (!state.custodian().equals(party) && !state.addressee().equals(party)) {

@@ -1,8 +1,7 @@
 package com.jitrace.app.channel.detection;
 
-import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -11,7 +10,7 @@ import org.hibernate.Session;
 /** The goods that partners tried to record although they were not theirs. */
 @Dependent
 class UnheldGoodsAttemptRepository {
-    record Attempt(ItemSet.Stretch items, String place, String holder) {}
+    record Attempt(ItemNumberRange items, String place, String holder) {}
 
     private final Session session;
 
@@ -37,9 +36,7 @@ class UnheldGoodsAttemptRepository {
                 .list(
                         session,
                         row -> new Attempt(
-                                new ItemSet.Stretch(
-                                        ref,
-                                        new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index"))),
+                                new ItemNumberRange(ref, row.getInt("first_index"), row.getInt("last_index")),
                                 row.getString("place"),
                                 row.getString("holder")));
     }

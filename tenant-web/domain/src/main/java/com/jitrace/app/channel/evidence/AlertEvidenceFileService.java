@@ -1,6 +1,8 @@
 package com.jitrace.app.channel.evidence;
 
-import com.jitrace.app.channel.casefacts.CaseFactQueries;
+import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.channel.casefacts.AlertItemRangeQueries;
+import com.jitrace.app.channel.casefacts.CaseFactReader;
 import com.jitrace.app.channel.casework.CaseFile;
 import com.jitrace.app.channel.casework.CaseViewService;
 import com.jitrace.app.consumer.report.ProblemReportRepository;
@@ -41,8 +43,9 @@ public class AlertEvidenceFileService {
     private final SecurityLog log;
     private final Clock clock;
     private final PublicChainFacts chain;
-    private final EvidenceReportQueries evidenceReportQueries;
+    private final AlertItemRangeQueries alertItemRangeQueries;
     private final ProblemReportRepository problemReportRepository;
+    private final CaseFactReader caseFactReader;
 
     @Inject
     AlertEvidenceFileService(
@@ -52,16 +55,18 @@ public class AlertEvidenceFileService {
             SecurityLog log,
             Clock clock,
             PublicChainFacts chain,
-            EvidenceReportQueries evidenceReportQueries,
-            ProblemReportRepository problemReportRepository) {
+            AlertItemRangeQueries alertItemRangeQueries,
+            ProblemReportRepository problemReportRepository,
+            CaseFactReader caseFactReader) {
         this.chain = chain;
         this.caseViewService = caseViewService;
         this.itemProofFileWriter = itemProofFileWriter;
         this.user = user;
         this.log = log;
         this.clock = clock;
-        this.evidenceReportQueries = evidenceReportQueries;
+        this.alertItemRangeQueries = alertItemRangeQueries;
         this.problemReportRepository = problemReportRepository;
+        this.caseFactReader = caseFactReader;
     }
 
     /** The PDF. Throws {@link NoFreeSlotException} when too many are asked for at once, or the server is too slow to draw it. */
@@ -73,8 +78,7 @@ public class AlertEvidenceFileService {
 
     /** The items as CSV. */
     public Optional<String> list(long id, Language language) {
-        Optional<String> csv =
-                caseViewService.of(id, CaseFactQueries::items).map(items -> items.csv(Texts.in(language)));
+        Optional<String> csv = caseViewService.items(id).map(items -> items.csv(Texts.in(language)));
         csv.ifPresent(made -> log.record(user.required(), SecurityEvent.Kind.EXPORT, "case-" + id + ".csv"));
         return csv;
     }
@@ -83,15 +87,16 @@ public class AlertEvidenceFileService {
         long id = file.alert().id();
         Texts text = Texts.in(choice.language());
         int validators = chain.network().validators().size();
+        long now = clock.millis();
         EvidenceFacts facts = caseViewService
                 .of(
                         id,
-                        all -> new EvidenceFacts(
-                                all.items(),
-                                all.checks(),
-                                all.seenItems(PROOFS_MAX),
-                                reports(all, choice),
-                                all.territory(text),
+                        alert -> new EvidenceFacts(
+                                caseFactReader.items(alert, now),
+                                caseFactReader.checks(alert, now),
+                                alertItemRangeQueries.seenItems(alert, now, PROOFS_MAX),
+                                reports(alert, now, choice),
+                                caseFactReader.territory(alert, now, text),
                                 validators))
                 .orElseThrow();
         List<PdfPhoto> photos = file.photos().stream()
@@ -116,9 +121,9 @@ public class AlertEvidenceFileService {
         }
     }
 
-    private List<ReportWithAttachments> reports(CaseFactQueries facts, EvidencePdfOptions choice) {
+    private List<ReportWithAttachments> reports(Alert alert, long now, EvidencePdfOptions choice) {
 
-        return evidenceReportQueries.chosenReports(facts, choice).stream()
+        return alertItemRangeQueries.reportsAmong(alert, now, choice.reports(), EvidencePdfOptions.REPORTS_MAX).stream()
                 .map(report -> problemReportRepository.fileOf(report))
                 .toList();
     }

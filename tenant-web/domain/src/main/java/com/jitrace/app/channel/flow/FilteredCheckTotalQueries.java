@@ -1,5 +1,7 @@
 package com.jitrace.app.channel.flow;
 
+import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.consumer.scananalysis.ChannelMapTotalKind;
 import com.jitrace.app.consumer.scananalysis.ChannelMapTotalQueries;
 import com.jitrace.app.consumer.scananalysis.CheckConcern;
@@ -10,6 +12,7 @@ import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -30,6 +33,7 @@ import org.hibernate.Session;
 @Dependent
 public class FilteredCheckTotalQueries {
     private static final int TOP_PLACES_MAX = 3;
+    private static final int SUSPECTED_FROM_TRIPS_ABROAD = 2;
     private static final String ITEM_COUNTS =
             "COUNT(DISTINCT ref, item_index) AS items, COUNT(DISTINCT ref, IF(guessed, NULL, item_index)) AS named_items";
     private static final String BY_REGION = "item_sighting FORCE INDEX (item_sighting_concern)";
@@ -162,7 +166,7 @@ public class FilteredCheckTotalQueries {
                 .toList();
     }
 
-    /** A ranking accuses, so it counts voices, goes by trips, and has only the partners that {@link DivertedItemQueries} suspects. */
+    /** A ranking accuses, so it counts voices, goes by trips, and has only the suspected partners. */
     public List<PartnerDiversionRank> partners(Selection selection) {
         return ranks(selection, suspects(selection, BY_CITY, ofFilter(selection)), BY_CITY);
     }
@@ -204,7 +208,7 @@ public class FilteredCheckTotalQueries {
     }
 
     private Map<String, Voices> suspects(Selection selection, String index, Sql condition) {
-        return voices(index, "holder", condition, DivertedItemQueries.isSuspected(session, selection.firstDay()));
+        return voices(index, "holder", condition, isSuspected(selection.firstDay()));
     }
 
     private List<PartnerDiversionRank> ranks(Selection selection, Map<String, Voices> voices, String index) {
@@ -384,5 +388,46 @@ public class FilteredCheckTotalQueries {
                 .sorted(Comparator.comparingLong((Map.Entry<String, OutOfTerritoryItems> sum) ->
                                 -sum.getValue().items())
                         .thenComparing(Map.Entry::getKey));
+    }
+
+    /**
+     * Returns the partners that are suspected of diversion. Suspicion rests on the year up to this day (UTC), so that a month has the same
+     * figure alone and in a chart.
+     */
+    public List<String> suspectedPartners(long lastDay) {
+        long firstDay = lastDay - ChannelMapFilter.DAYS_MAX + 1;
+        return Sql.of(
+                        "SELECT holder FROM " + BY_CITY
+                                + " WHERE concern = ? AND epoch_day BETWEEN ? AND ? GROUP BY holder HAVING ?",
+                        CheckConcern.OUTSIDE.name(),
+                        firstDay,
+                        lastDay,
+                        isSuspected(firstDay))
+                .texts(session);
+    }
+
+    /**
+     * The condition for a partner's group of sightings outside its territory. One source alone accuses nobody. Presents leave each city, so goods within
+     * the country count only when they have raised an alert.
+     */
+    private Sql isSuspected(long firstDay) {
+        List<String> accused = accusedPartners(
+                        List.of(AlertKind.DIVERSION, AlertKind.SOLD_OUTSIDE_TERRITORY),
+                        Duration.ofDays(firstDay).toMillis())
+                .texts(session);
+        return Sql.of(
+                "NOT " + CheckSightingRepository.OF_ONE_SOURCE + " AND (COUNT(DISTINCT IF(abroad, "
+                        + CheckSightingRepository.CASE_OR_ITEM + ", NULL)) >= ? OR holder IN (?))",
+                SUSPECTED_FROM_TRIPS_ABROAD,
+                accused);
+    }
+
+    /** A query for the partners that an alert of this kind names, if it is open or was changed since this time and not dismissed. */
+    private static Sql accusedPartners(List<AlertKind> kinds, long since) {
+        return Sql.of(
+                "SELECT DISTINCT partner FROM alert WHERE kind IN (?) AND partner <> '' AND (closed_as = 0 OR changed_at >= ? AND decision NOT IN (?))",
+                kinds.stream().map(AlertKind::name).toList(),
+                since,
+                List.of(Alert.ENDED, "EXPLAINED"));
     }
 }

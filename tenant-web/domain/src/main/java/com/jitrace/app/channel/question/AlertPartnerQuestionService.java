@@ -4,7 +4,7 @@ import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.casefacts.AlertCaseItems;
-import com.jitrace.app.channel.casefacts.CaseFactQueries;
+import com.jitrace.app.channel.casefacts.CaseFactReader;
 import com.jitrace.app.channel.casefacts.CaseItemGroup;
 import com.jitrace.app.channel.casework.AlertCaseActionKind;
 import com.jitrace.app.channel.casework.CaseStepResult;
@@ -39,7 +39,7 @@ public class AlertPartnerQuestionService {
     private final EventPublisher eventPublisher;
     private final PartnershipService partnershipService;
     private final AlertRepository alertRepository;
-    private final CaseFactQueries.Factory caseFactQueriesFactory;
+    private final CaseFactReader caseFactReader;
     private final CaseTimelineRepository caseTimelineRepository;
     private final CaseQuestionRepository caseQuestionRepository;
 
@@ -51,7 +51,7 @@ public class AlertPartnerQuestionService {
             EventPublisher eventPublisher,
             PartnershipService partnershipService,
             AlertRepository alertRepository,
-            CaseFactQueries.Factory caseFactQueriesFactory,
+            CaseFactReader caseFactReader,
             CaseTimelineRepository caseTimelineRepository,
             CaseQuestionRepository caseQuestionRepository) {
         this.partnershipService = partnershipService;
@@ -60,7 +60,7 @@ public class AlertPartnerQuestionService {
         this.accountService = accountService;
         this.eventPublisher = eventPublisher;
         this.alertRepository = alertRepository;
-        this.caseFactQueriesFactory = caseFactQueriesFactory;
+        this.caseFactReader = caseFactReader;
         this.caseTimelineRepository = caseTimelineRepository;
         this.caseQuestionRepository = caseQuestionRepository;
     }
@@ -129,8 +129,7 @@ public class AlertPartnerQuestionService {
 
     /** Names no sender or holder. Units and shipments of items that the partner only scanned would tell it of another's deliveries. */
     private PartnerCaseQuestion.AskedGoods goods(Alert alert) {
-        AlertCaseItems items =
-                caseFactQueriesFactory.create(alert, unitOfWork.now()).items();
+        AlertCaseItems items = caseFactReader.items(alert, unitOfWork.now());
         boolean scanned = Set.of(AlertKind.REFUSED_ATTEMPT, AlertKind.FOREIGN_RETURN, AlertKind.PARTNER_REPORT)
                 .contains(alert.finding().kind());
         List<CaseItemGroup> lines = items.lines().stream()

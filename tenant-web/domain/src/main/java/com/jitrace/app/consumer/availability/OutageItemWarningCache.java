@@ -10,8 +10,8 @@ import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.RecalledItemQueries;
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -35,7 +35,7 @@ class OutageItemWarningCache {
     private record WarnedBatch(
             OrganisationId brand,
             Function<Code, Optional<IssuedItem>> locator,
-            List<ItemStateRun.Span> lost,
+            List<IndexSpan> lost,
             List<Integer> copied) {}
 
     private final Cache<String, WarnedBatch> byRef = Caffeine.newBuilder()
@@ -79,7 +79,7 @@ class OutageItemWarningCache {
     boolean isLost(IssuedItem item) {
         return find(item.ref()).stream()
                 .flatMap(batch -> batch.lost().stream())
-                .anyMatch(span -> span.first() <= item.index() && item.index() <= span.last());
+                .anyMatch(span -> span.contains(item.index()));
     }
 
     boolean isCopied(IssuedItem item) {
@@ -95,7 +95,7 @@ class OutageItemWarningCache {
     }
 
     private Set<String> loadInTransaction(OrganisationId brand) {
-        Map<String, List<ItemStateRun.Span>> lost = goodsMarkRepository.newestLostRanges(LOST_RANGES_PER_BRAND_MAX);
+        Map<String, List<IndexSpan>> lost = goodsMarkRepository.newestLostRanges(LOST_RANGES_PER_BRAND_MAX);
         Map<String, List<Integer>> copied = checkHistoryRepository.copied(COPIED_CODES_PER_BRAND_MAX);
         Set<String> refs = Stream.of(
                         recalledItemQueries.partlyRecalledBatches(),

@@ -1,6 +1,5 @@
 package com.jitrace.app.consumer.scananalysis;
 
-import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -9,9 +8,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
-/** Some of the places at which a brand's items were checked, in the caller's transaction on its database. */
-public record CheckSightingRepository(
-        ChannelMapTotalsRepository.Factory channelSumRepositoryFactory, Session session, Sql condition) {
+/**
+ * Reads and changes the sightings of a brand's items, in the caller's transaction on its database. The injected instance selects all sightings,
+ * and each method that returns an instance selects fewer.
+ */
+@Dependent
+public class CheckSightingRepository {
     /**
      * Counts the voices among rows of {@code item_sighting}: their items, but at most one for each {@link SourceNetwork}. Second sources count too, so that
      * a network that checks each item first does not silence the others.
@@ -37,7 +39,7 @@ public record CheckSightingRepository(
     /** The finest that is known of a row's place. */
     public static final String AREA = "IF(division = '', place, division)";
 
-    /** The same of the place where its item belongs. */
+    /** The finest that is known of the place where a row's item belongs. */
     public static final String ORIGIN_AREA = "IF(origin_division = '', origin, origin_division)";
 
     static final String LOT = "product_id, lot, IF(lot = '', ref, '')";
@@ -67,22 +69,57 @@ public record CheckSightingRepository(
                     sighted.lot(),
                     sighted.lot().isEmpty() ? sighted.batch() : "");
         }
-
-        public Sql condition() {
-            return Sql.of("holder = ? AND product_id = ? AND lot = ?", holder, productId, lot)
-                    .andIf(lot.isEmpty(), "ref = ?", ref);
-        }
     }
 
-    /** The condition for the sightings of these rows with {@code ref, first_index, last_index}. */
-    public static Sql among(Sql items) {
-        return Sql.of(
-                "EXISTS (SELECT 1 FROM (?) r WHERE r.ref = item_sighting.ref AND item_sighting.item_index BETWEEN r.first_index AND r.last_index)",
-                items);
+    private final ChannelMapTotalsRepository.Factory channelSumRepositoryFactory;
+    private final Session session;
+    private final Sql condition;
+
+    @Inject
+    CheckSightingRepository(ChannelMapTotalsRepository.Factory channelSumRepositoryFactory, Session session) {
+        this(channelSumRepositoryFactory, session, Sql.of("TRUE"));
+    }
+
+    private CheckSightingRepository(
+            ChannelMapTotalsRepository.Factory channelSumRepositoryFactory, Session session, Sql condition) {
+        this.channelSumRepositoryFactory = channelSumRepositoryFactory;
+        this.session = session;
+        this.condition = condition;
+    }
+
+    public CheckSightingRepository where(Sql more) {
+        return and("?", more);
     }
 
     CheckSightingRepository and(String more, Object... values) {
         return new CheckSightingRepository(channelSumRepositoryFactory, session, condition.andIf(true, more, values));
+    }
+
+    public CheckSightingRepository ofLot(PartnerLot lot) {
+        return where(isOf(lot));
+    }
+
+    private static Sql isOf(PartnerLot lot) {
+        return Sql.of("holder = ? AND product_id = ? AND lot = ?", lot.holder(), lot.productId(), lot.lot())
+                .andIf(lot.lot().isEmpty(), "ref = ?", lot.ref());
+    }
+
+    CheckSightingRepository ofEvent(SuspiciousCheckEvent sighted) {
+        return and(
+                "ref = ? AND item_index = ? AND holder = ? AND place = ? AND guessed = ? AND concern = ?",
+                sighted.batch(),
+                sighted.item(),
+                sighted.holder(),
+                sighted.place(),
+                sighted.guessed(),
+                sighted.concern());
+    }
+
+    /** Whether a second source has seen one of them. */
+    boolean hasSecondSource() {
+        return Sql.of("SELECT MAX(second_source_hash) FROM item_sighting WHERE ?", condition)
+                        .number(session)
+                > 0;
     }
 
     public CheckSightingRepository with(CheckConcern... concerns) {
@@ -117,12 +154,8 @@ public record CheckSightingRepository(
         return and(AREA + " IN (?)", areas);
     }
 
-    public CheckSightingRepository withoutDestinations(List<String> destinations) {
-        return and("NOT (?)", DiversionDestinationQueries.in(destinations));
-    }
-
     public CheckSightingRepository withoutLot(PartnerLot lot) {
-        return and("NOT (?)", lot.condition());
+        return and("NOT (?)", isOf(lot));
     }
 
     public Sum sum() {
@@ -181,7 +214,7 @@ public record CheckSightingRepository(
         return new CountryCheckShare(country, voices, items.checked() - items.items() + voices);
     }
 
-    /** The items outside the lot that has the most. */
+    /** Counts the sighted items, except those of the lot with the most. */
     public long itemsOfFurtherLots() {
         return Sql.of(
                         "SELECT SUM(items) - MAX(items) FROM (SELECT " + ITEMS
@@ -262,53 +295,12 @@ public record CheckSightingRepository(
         sums.store();
     }
 
-    static Sql rowOf(SuspiciousCheckEvent sighted) {
-        return Sql.of(
-                "ref = ? AND item_index = ? AND holder = ? AND place = ? AND guessed = ? AND concern = ?",
-                sighted.batch(),
-                sighted.item(),
-                sighted.holder(),
-                sighted.place(),
-                sighted.guessed(),
-                sighted.concern());
-    }
-
-    private List<String> mostFrequent(String column, int rowsMax) {
+    List<String> mostFrequent(String column, int rowsMax) {
         return Sql.of(
                         "SELECT " + column + " FROM item_sighting WHERE ? AND " + column
                                 + " <> '' GROUP BY 1 ORDER BY COUNT(*) DESC, 1 LIMIT ?",
                         condition,
                         rowsMax)
                 .texts(session);
-    }
-
-    /** Holds what each {@link CheckSightingRepository} needs, so that its callers do not. */
-    @Dependent
-    public static class Factory {
-        private final ChannelMapTotalsRepository.Factory channelSumRepositoryFactory;
-        private final Session session;
-
-        @Inject
-        Factory(ChannelMapTotalsRepository.Factory channelSumRepositoryFactory, Session session) {
-            this.channelSumRepositoryFactory = channelSumRepositoryFactory;
-            this.session = session;
-        }
-
-        public CheckSightingRepository create(Sql condition) {
-            return new CheckSightingRepository(channelSumRepositoryFactory, session, condition);
-        }
-
-        /** Whether a second source has seen the same. */
-        boolean isConfirmed(SuspiciousCheckEvent sighted) {
-            return Sql.of("SELECT MAX(second_source_hash) FROM item_sighting WHERE ?", rowOf(sighted))
-                            .number(session)
-                    > 0;
-        }
-
-        /** The sightings of testers. */
-        public CheckSightingRepository ofTesters() {
-            return new CheckSightingRepository(
-                    channelSumRepositoryFactory, session, GoodsMarkRepository.isTester("item_sighting"));
-        }
     }
 }

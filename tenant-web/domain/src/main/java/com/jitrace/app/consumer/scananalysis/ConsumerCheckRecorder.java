@@ -25,7 +25,7 @@ public class ConsumerCheckRecorder {
     private final AlertThresholdRepository alertThresholdRepository;
     private final CheckBulkWriteRepository.Factory checkBatchRepositoryFactory;
     private final CheckHistoryRepository checkHistoryRepository;
-    private final CheckSightingRepository.Factory sightingRepositoryFactory;
+    private final CheckSightingRepository checkSightingRepository;
 
     @Inject
     ConsumerCheckRecorder(
@@ -36,7 +36,7 @@ public class ConsumerCheckRecorder {
             AlertThresholdRepository alertThresholdRepository,
             CheckBulkWriteRepository.Factory checkBatchRepositoryFactory,
             CheckHistoryRepository checkHistoryRepository,
-            CheckSightingRepository.Factory sightingRepositoryFactory) {
+            CheckSightingRepository checkSightingRepository) {
         this.keyring = keyring;
         this.clock = clock;
         this.databases = databases;
@@ -44,7 +44,7 @@ public class ConsumerCheckRecorder {
         this.alertThresholdRepository = alertThresholdRepository;
         this.checkBatchRepositoryFactory = checkBatchRepositoryFactory;
         this.checkHistoryRepository = checkHistoryRepository;
-        this.sightingRepositoryFactory = sightingRepositoryFactory;
+        this.checkSightingRepository = checkSightingRepository;
     }
 
     /** Stores checks of this brand's items in one transaction; those of one item must be in the order of their days. */
@@ -72,7 +72,7 @@ public class ConsumerCheckRecorder {
                                             new CheckHistoryRepository.Item(sighted.batch(), sighted.item())))
                                     .sources()
                             > 1)
-                    .filter(sighted -> sightingRepositoryFactory.isConfirmed(sighted))
+                    .filter(sighted -> checkSightingRepository.ofEvent(sighted).hasSecondSource())
                     .forEach(sighted -> eventPublisher.publish(new SightingCorroboratedEvent(sighted)));
             checkHistoryRepository.store(histories);
             checks.stream()

@@ -22,25 +22,42 @@ public class DiversionDestinationQueries {
 
     public record Route(String holder, String destination) {}
 
+    /** The columns of a sighting that decide its destination. */
+    public record Place(String place, String origin, String division, boolean guessed, boolean abroad) {}
+
     /** The days in which a partner's lots are added up, counted since 1970 in UTC. */
     public record Period(long firstDay, long lastDay) {}
 
-    private final CheckSightingRepository.Factory sightingRepositoryFactory;
+    private final CheckSightingRepository checkSightingRepository;
     private final Session session;
 
     @Inject
-    DiversionDestinationQueries(CheckSightingRepository.Factory sightingRepositoryFactory, Session session) {
-        this.sightingRepositoryFactory = sightingRepositoryFactory;
+    DiversionDestinationQueries(CheckSightingRepository checkSightingRepository, Session session) {
+        this.checkSightingRepository = checkSightingRepository;
         this.session = session;
     }
 
-    /** The condition for the sightings in these destinations. */
-    public static Sql in(Collection<String> destinations) {
+    /** Returns the places of the partner's sightings that count for the route's destination. */
+    public List<Place> placesOn(Route route) {
+        return Sql.of(
+                        "SELECT DISTINCT place, origin, division, guessed, abroad FROM item_sighting WHERE holder = ? AND ?",
+                        route.holder(),
+                        in(List.of(route.destination())))
+                .list(session, Place.class);
+    }
+
+    public CheckSightingRepository withoutDestinations(CheckSightingRepository some, List<String> destinations) {
+        return some.and("NOT (?)", in(destinations));
+    }
+
+    private static Sql in(Collection<String> destinations) {
         return Sql.of(OUTSIDE_AT_HOME + " AND " + DESTINATION + " IN (?)", destinations);
     }
 
     public Optional<Route> routeOf(SuspiciousCheckEvent sighted) {
-        return routes(CheckSightingRepository.rowOf(sighted), "", 1).stream().findFirst();
+        return checkSightingRepository.ofEvent(sighted).and(OUTSIDE_AT_HOME).mostFrequent(DESTINATION, 1).stream()
+                .findFirst()
+                .map(destination -> new Route(sighted.holder(), destination));
     }
 
     /** Returns the routes that so many items took in the period. */
@@ -76,12 +93,12 @@ public class DiversionDestinationQueries {
 
     /** The partner's unsold items that were checked with a place in the period. */
     public CheckSightingRepository ofPartner(String party, Period period) {
-        return sightingRepositoryFactory.create(Sql.of("holder = ? AND ? AND " + NAMED, party, inPeriod(period)));
+        return checkSightingRepository.where(Sql.of("holder = ? AND ? AND " + NAMED, party, inPeriod(period)));
     }
 
     /** The lot's unsold items that were checked with a place at any time. */
     public CheckSightingRepository ofLot(CheckSightingRepository.PartnerLot lot) {
-        return sightingRepositoryFactory.create(lot.condition()).and(NAMED);
+        return checkSightingRepository.ofLot(lot).and(NAMED);
     }
 
     public CheckSightingRepository onRoute(CheckSightingRepository some, Route route) {

@@ -15,16 +15,16 @@ import org.hibernate.Session;
 @Dependent
 public class SaleSightingRepository {
     private final ChannelMapTotalsRepository.Factory channelSumRepositoryFactory;
-    private final CheckSightingRepository.Factory sightingRepositoryFactory;
+    private final CheckSightingRepository checkSightingRepository;
     private final Session session;
 
     @Inject
     SaleSightingRepository(
             ChannelMapTotalsRepository.Factory channelSumRepositoryFactory,
-            CheckSightingRepository.Factory sightingRepositoryFactory,
+            CheckSightingRepository checkSightingRepository,
             Session session) {
         this.channelSumRepositoryFactory = channelSumRepositoryFactory;
-        this.sightingRepositoryFactory = sightingRepositoryFactory;
+        this.checkSightingRepository = checkSightingRepository;
         this.session = session;
     }
 
@@ -72,7 +72,7 @@ public class SaleSightingRepository {
         List<String> sellers = Sql.of("SELECT DISTINCT holder FROM item_sighting WHERE ?", sold)
                 .texts(session);
         if (!sellers.isEmpty()) {
-            sightingRepositoryFactory.create(sold).and("source_hash = 0").delete();
+            checkSightingRepository.where(sold).and("source_hash = 0").delete();
             Sql.of("UPDATE item_sighting SET sold_there = 0 WHERE ?", sold).execute(session);
         }
         return sellers;

@@ -12,9 +12,9 @@ import com.jitrace.app.supply.hold.ItemsWithBlockedPartsFinder;
 import com.jitrace.app.supply.link.StandInOriginService;
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -105,7 +105,7 @@ class InnerPartFinder {
                                         item.brand(),
                                         () -> partQueries.inside(
                                                 part.ref(),
-                                                new ItemStateRun.Span(part.index(), part.index()),
+                                                new IndexSpan(part.index(), part.index()),
                                                 item.ref(),
                                                 item.index()))
                                 .isEmpty());
@@ -123,7 +123,7 @@ class InnerPartFinder {
                                 original.batch().brand(),
                                 () -> partQueries.inside(
                                         item.ref(),
-                                        new ItemStateRun.Span(item.index(), item.index()),
+                                        new IndexSpan(item.index(), item.index()),
                                         original.batch().ref(),
                                         original.index()))
                         .isEmpty());
@@ -133,7 +133,7 @@ class InnerPartFinder {
         return databases
                 .readOnly(
                         item.brand(),
-                        () -> partQueries.codedContents(item.ref(), new ItemStateRun.Span(item.index(), item.index())))
+                        () -> partQueries.codedContents(item.ref(), new IndexSpan(item.index(), item.index())))
                 .stream()
                 .flatMap(some -> IntStream.rangeClosed(some.first(), some.last())
                         .mapToObj(index -> new ItemReference(some.ref(), index)))
@@ -174,7 +174,7 @@ class InnerPartFinder {
                                         .status())
                         && !blockedContentsFactory
                                 .create(readModelQueries)
-                                .own(spare.ref(), new ItemStateRun.Span(spare.index(), spare.index()))
+                                .own(spare.ref(), new IndexSpan(spare.index(), spare.index()))
                                 .has(spare.index()));
     }
 }

@@ -14,7 +14,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.source.PartSourceReader;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -106,7 +106,7 @@ public class PartReplacementEntryWriter {
                 book.item().issued().brand(),
                 () -> replacementPartRepository.ofItem(book.item().id()))) {
             ItemNumberRange.read(part.newItem())
-                    .ifPresent(item -> sources.read(item.ref(), new ItemStateRun.Span(item.first(), item.last()))
+                    .ifPresent(item -> sources.read(item.ref(), new IndexSpan(item.first(), item.last()))
                             .forEach(source -> byEntry.put(part.entryId(), source)));
         }
         return byEntry;

@@ -26,10 +26,10 @@ import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.ProjectionProgress;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.LicenceAndAuthorisationCache;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -167,7 +167,7 @@ class ItemFactsReader {
 
     private LotDates daysOfSuppliersLot(IssuedItem item) {
         return supplierLotRepository
-                .among(item.productId(), item.ref(), new ItemStateRun.Span(item.index(), item.index()))
+                .among(item.productId(), item.ref(), new IndexSpan(item.index(), item.index()))
                 .stream()
                 .map(SupplierLotRepository.DatedParts::days)
                 .findFirst()
@@ -190,7 +190,7 @@ class ItemFactsReader {
                 && state.custody().holder().equals(brandParty)
                 && journey.stream().anyMatch(step -> step.event().act().equals("commission"))
                 && unfinishedGoods
-                        .among(AuthorisableAct.SELL, item.ref(), new ItemStateRun.Span(item.index(), item.index()))
+                        .among(AuthorisableAct.SELL, item.ref(), new IndexSpan(item.index(), item.index()))
                         .values()
                         .stream()
                         .anyMatch(why ->

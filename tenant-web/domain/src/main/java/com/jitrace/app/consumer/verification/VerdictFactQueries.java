@@ -1,20 +1,17 @@
 package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.geo.AreaHierarchy;
-import com.jitrace.app.goods.catalogue.BrandPresentationRepository;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.mark.GoodsMarkRepository;
-import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.SiteRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -43,18 +40,14 @@ class VerdictFactQueries {
     }
 
     CodeBatchDataPresenceFlags batchFlags(String ref, String productId) {
-        return Sql.of(
-                        """
+        return Sql.of("""
                         SELECT EXISTS (SELECT 1 FROM delivery_report WHERE ref = ? AND ended = '' AND kind = 'MISSING') AS any_missing,
-                          ? AS any_marked, EXISTS (?) AS any_doubted, ? AS any_supplied,
-                          EXISTS (SELECT 1 FROM delivery_confirmation WHERE ref = ?) AS any_confirmed, ? AS territory_hidden,
-                          (SELECT COALESCE(GROUP_CONCAT(DISTINCT LEFT(region, 2) SEPARATOR ' '), '') FROM site WHERE party = '' AND closed = 0) AS home_countries""",
-                        ref,
-                        GoodsMarkRepository.anyOf(ref, productId),
-                        doubtedItems(ref),
-                        SupplyLinkRepository.anyOf(ref),
-                        ref,
-                        BrandPresentationRepository.HIDES_TERRITORIES)
+                          EXISTS (SELECT 1 FROM goods_mark_item WHERE ref = ?)
+                            OR EXISTS (SELECT 1 FROM goods_mark WHERE product_id = ? AND product_id > '' AND lifted_at = 0) AS any_marked,
+                          EXISTS (?) AS any_doubted, EXISTS (SELECT 1 FROM supply_link WHERE ref = ?) AS any_supplied,
+                          EXISTS (SELECT 1 FROM delivery_confirmation WHERE ref = ?) AS any_confirmed,
+                          EXISTS (SELECT 1 FROM brand_colour WHERE territory_hidden) AS territory_hidden,
+                          (SELECT COALESCE(GROUP_CONCAT(DISTINCT LEFT(region, 2) SEPARATOR ' '), '') FROM site WHERE party = '' AND closed = 0) AS home_countries""", ref, ref, productId, doubtedItems(ref), ref, ref)
                 .list(session, CodeBatchDataPresenceFlags.class)
                 .getFirst();
     }
@@ -83,7 +76,7 @@ class VerdictFactQueries {
     }
 
     Optional<InstalledPartRange> useOf(String ref, int index) {
-        return partQueries.usesOf(ref, new ItemStateRun.Span(index, index), USES_MAX).stream()
+        return partQueries.usesOf(ref, new IndexSpan(index, index), USES_MAX).stream()
                 .filter(InstalledPartRange::inside)
                 .findFirst();
     }

@@ -23,8 +23,8 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.document.StepPackValuesDocument;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.text.BrandTranslations;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.spi.packfile.Fact;
@@ -85,7 +85,7 @@ public class VerdictPackCaller {
                 PackContextPurpose.Purpose.CONSUMER,
                 organisationDirectory.ownParty(item.brand()).map(Party::id).orElse(""),
                 Instant.ofEpochMilli(verdict.record().checkedAt()));
-        List<ItemStateRun.Span> span = List.of(new ItemStateRun.Span(item.index(), item.index()));
+        List<IndexSpan> span = List.of(new IndexSpan(item.index(), item.index()));
         boolean hasSteps = verdict.events().stream().anyMatch(ItemJourneyStep::isBusinessStep);
         List<PackItemView> items = databases
                 .readOnly(

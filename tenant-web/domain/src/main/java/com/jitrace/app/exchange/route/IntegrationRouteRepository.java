@@ -1,10 +1,9 @@
 package com.jitrace.app.exchange.route;
 
-import com.jitrace.app.organisation.background.HeartbeatRepository;
 import com.jitrace.app.organisation.background.HeartbeatWorker;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
-import com.jitrace.app.organisation.grantor.AccessGrantorColumnQueries;
+import com.jitrace.app.organisation.persistence.RowLeases;
 import com.jitrace.app.organisation.storage.StoredFileKind;
 import com.jitrace.app.organisation.storage.StoredFileRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -79,7 +78,12 @@ public class IntegrationRouteRepository {
     }
 
     void setGrantor(String id, AccessGrantor grantor) {
-        Sql.of("UPDATE route SET ? WHERE id = ?", AccessGrantorColumnQueries.assignments(grantor), id)
+        Sql.of(
+                        "UPDATE route SET account_id = ?, generation = ?, key_line = ? WHERE id = ?",
+                        grantor.accountId(),
+                        grantor.generation(),
+                        grantor.keyLine(),
+                        id)
                 .execute(session);
     }
 
@@ -101,7 +105,7 @@ public class IntegrationRouteRepository {
     }
 
     private Sql dueAt() {
-        return HeartbeatRepository.dueAt("GREATEST(due_at, lease_until)", heartbeatWorker.silentNodes());
+        return RowLeases.dueAt("GREATEST(due_at, lease_until)", heartbeatWorker.silentNodes());
     }
 
     /** Leases the route that has been due longest. */
@@ -175,7 +179,7 @@ public class IntegrationRouteRepository {
                 RouteTransportKind.valueOf(row.getString("place")),
                 IntegrationRouteJson.texts(row.getString("settings")),
                 row.getString("key_id"),
-                AccessGrantorColumnQueries.read(row),
+                new AccessGrantor(row.getString("account_id"), row.getInt("generation"), row.getString("key_line")),
                 row.getInt("every_minutes"),
                 new IntegrationRoute.RunState(
                         row.getBoolean("paused"),

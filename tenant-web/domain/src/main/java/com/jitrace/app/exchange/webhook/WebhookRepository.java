@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.webhook;
 
-import com.jitrace.app.organisation.background.HeartbeatRepository;
 import com.jitrace.app.organisation.event.DomainEvent;
+import com.jitrace.app.organisation.persistence.RowLeases;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
@@ -56,7 +56,7 @@ public interface WebhookRepository {
                         "SELECT id, GREATEST(paused_until, ?, IF(source = 'EVENTS' AND (?), 0,"
                                 + " COALESCE((SELECT due_at FROM webhook_message m WHERE m.webhook_id = w.id AND m.state = 'PENDING' ORDER BY due_at LIMIT 1), ?)))"
                                 + " FROM webhook w WHERE state = 'ON'",
-                        HeartbeatRepository.dueAt("lease_until", silentNodes),
+                        RowLeases.dueAt("lease_until", silentNodes),
                         newEvents,
                         ScheduledTask.NEVER)
                 .sums(session());

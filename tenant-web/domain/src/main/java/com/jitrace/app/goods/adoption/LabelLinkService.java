@@ -21,12 +21,12 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.IdentifierCellCleaner;
 import com.jitrace.app.table.ImportTable;
 import com.jitrace.app.table.MappedTable.FieldRow;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.IndexRanges;
@@ -171,7 +171,7 @@ public class LabelLinkService {
             IssuedItem named = label.named().orElseThrow();
             if (!named.productId().equals(label.item().productId())) {
                 check.fault(label.fault("line.label-other-product"));
-            } else if (!unreleased.contains(named.ref(), new ItemStateRun.Span(named.index(), named.index()))
+            } else if (!unreleased.contains(named.ref(), new IndexSpan(named.index(), named.index()))
                     || !isOwnLabel(label.text(), named)) {
                 check.fault(label.fault(TAKEN));
             } else {

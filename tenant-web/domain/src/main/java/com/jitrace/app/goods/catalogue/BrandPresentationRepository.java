@@ -10,8 +10,6 @@ import org.hibernate.Session;
 /** Reads and writes the tables {@code brand_colour} and {@code brand_words} in the open database. */
 @Dependent
 public class BrandPresentationRepository {
-    /** The condition that the brand hides the names of its partners' territories from consumers. */
-    public static final Sql HIDES_TERRITORIES = Sql.of("EXISTS (SELECT 1 FROM brand_colour WHERE territory_hidden)");
 
     private final Session session;
 
@@ -56,7 +54,9 @@ public class BrandPresentationRepository {
     }
 
     boolean hidesTerritories() {
-        return Sql.of("SELECT ?", HIDES_TERRITORIES).number(session) > 0;
+        return Sql.of("SELECT EXISTS (SELECT 1 FROM brand_colour WHERE territory_hidden)")
+                        .number(session)
+                > 0;
     }
 
     void setTerritoryHidden(boolean hidden) {

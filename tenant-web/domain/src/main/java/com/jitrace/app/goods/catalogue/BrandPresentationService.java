@@ -29,7 +29,7 @@ public class BrandPresentationService {
      */
     public record Shown(String language, BrandText text) {}
 
-    /** The one that {@link BrandPresentationRepository#HIDES_TERRITORIES} reads. */
+    /** This table says whether the brand hides the names of territories. */
     public static final String SETTINGS_TABLE = "brand_colour";
 
     private static final QueryCache.Query<BrandAppearance> LOOK = new QueryCache.Query<>(SETTINGS_TABLE);

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.code;
 
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.CanonicalJson;
 
 /**
@@ -39,7 +40,7 @@ record CodeExport(String ref, Format format, int first, int last, boolean secret
     static final int LABELS_PER_ZIP_MAX = 10_000;
 
     int count() {
-        return last - first + 1;
+        return new IndexSpan(first, last).count();
     }
 
     /** @param batchCount codes in the batch; the administrator who decides sees it beside the number of requested codes */

@@ -70,7 +70,7 @@ public class CodeExportJob implements JobHandler {
     @Override
     public JobResult run(JobRun run) throws IOException {
         CodeExport export = CodeExport.read(run.parameters());
-        BatchCodeGenerator codes = codes(run, export.ref(), export.last() - export.first() + 1);
+        BatchCodeGenerator codes = codes(run, export.ref(), export.count());
         Optional<List<String>> lines =
                 export.format() == CodeExport.Format.SVG || export.format() == CodeExport.Format.PDF
                         ? productLabelTextReader.printedLines(

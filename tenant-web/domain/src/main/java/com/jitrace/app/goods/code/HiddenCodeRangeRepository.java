@@ -2,7 +2,7 @@ package com.jitrace.app.goods.code;
 
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -11,8 +11,7 @@ import org.hibernate.Session;
 /** Every item has a hidden code in theory. Its label can have one only if an approved export or print order included it. */
 @ApplicationScoped
 public class HiddenCodeRangeRepository {
-    private static final QueryCache.Query<List<ItemStateRun.Span>> OF_BATCH =
-            new QueryCache.Query<>("hidden_code_range");
+    private static final QueryCache.Query<List<IndexSpan>> OF_BATCH = new QueryCache.Query<>("hidden_code_range");
 
     private final QueryCache cache;
     private final Session session;
@@ -40,8 +39,7 @@ public class HiddenCodeRangeRepository {
                         OF_BATCH,
                         List.of(ref),
                         () -> ranges.list(
-                                session,
-                                row -> new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index"))))
+                                session, row -> new IndexSpan(row.getInt("first_index"), row.getInt("last_index"))))
                 .stream()
                 .anyMatch(range -> range.first() <= index && index <= range.last());
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.context;
 
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.spi.packfile.PackFile;
 import java.util.Set;
 
@@ -28,5 +28,5 @@ public interface AttachedFileFacts {
         Set<String> kinds(int index, String lotId);
     }
 
-    OfItems of(PackFile rules, String ref, ItemStateRun.Span items);
+    OfItems of(PackFile rules, String ref, IndexSpan items);
 }

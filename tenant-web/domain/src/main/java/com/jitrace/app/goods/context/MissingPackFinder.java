@@ -6,8 +6,8 @@ import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.document.StepPackValuesDocument;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.JourneyGrouper;
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ import java.util.Set;
 public class MissingPackFinder {
 
     /** Items of a batch that this pack would have to check. */
-    public record Waiting(String pack, ItemStateRun.Span items) {}
+    public record Waiting(String pack, IndexSpan items) {}
 
     private final EnabledPackCache enabledPackCache;
     private final PackContextCache packContextCache;
@@ -47,7 +47,7 @@ public class MissingPackFinder {
     }
 
     /** @param spans ascending and disjoint */
-    public List<Waiting> among(String ref, List<ItemStateRun.Span> spans) {
+    public List<Waiting> among(String ref, List<IndexSpan> spans) {
         List<Waiting> found = new ArrayList<>();
         for (BrandPackSettings missing : enabledPackCache.of().missing()) {
             String prefix = missing.pack() + ".";
@@ -61,7 +61,7 @@ public class MissingPackFinder {
         return found;
     }
 
-    private List<ItemStateRun.Span> withSteps(String prefix, String ref, List<ItemStateRun.Span> spans) {
+    private List<IndexSpan> withSteps(String prefix, String ref, List<IndexSpan> spans) {
         if (!itemEventRepository.hasBusinessSteps(ref)) {
             return List.of();
         }

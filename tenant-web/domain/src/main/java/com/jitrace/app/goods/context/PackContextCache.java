@@ -10,8 +10,8 @@ import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.spi.packfile.Fact;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -91,7 +91,7 @@ class PackContextCache {
                 .collect(Collectors.toSet());
     }
 
-    AttachedFileFacts.OfItems files(BrandOwnRulePack rules, String ref, ItemStateRun.Span items) {
+    AttachedFileFacts.OfItems files(BrandOwnRulePack rules, String ref, IndexSpan items) {
         return rules.uses(Fact.Scope.FILE) ? fileFacts.of(rules.file(), ref, items) : AttachedFileFacts.NONE;
     }
 

@@ -24,6 +24,7 @@ import com.jitrace.app.sync.readmodel.JourneyGrouper;
 import com.jitrace.app.sync.readmodel.JourneyGrouper.SharedJourney;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.app.text.BrandTranslations;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.spi.Circumstances;
 import com.jitrace.spi.ItemContext;
 import com.jitrace.spi.packfile.Fact;
@@ -95,18 +96,17 @@ public class PackItemContextFactory {
     }
 
     /** @param spans ascending and disjoint */
-    public List<SimilarItemGroup> of(PackContextPurpose query, String ref, List<ItemStateRun.Span> spans) {
+    public List<SimilarItemGroup> of(PackContextPurpose query, String ref, List<IndexSpan> spans) {
         return of(query, ref, spans, List.of());
     }
 
     /** @param retaining further packs, each of which gets only the items that have one of its steps; see {@link BrandPacks#retaining} */
     public List<SimilarItemGroup> of(
-            PackContextPurpose query, String ref, List<ItemStateRun.Span> spans, List<EnabledPack> retaining) {
+            PackContextPurpose query, String ref, List<IndexSpan> spans, List<EnabledPack> retaining) {
         return batch(
                         query,
                         ref,
-                        new ItemStateRun.Span(
-                                spans.getFirst().first(), spans.getLast().last()),
+                        new IndexSpan(spans.getFirst().first(), spans.getLast().last()),
                         retaining)
                 .map(batch -> batch.groups(journeyGrouper.of(ref, spans, batch.cuts())))
                 .orElse(List.of());
@@ -114,12 +114,12 @@ public class PackItemContextFactory {
 
     /** Whether {@link #of} may give any item of the batch to a pack. */
     public boolean concerns(PackContextPurpose query, String ref, List<EnabledPack> retaining) {
-        return batch(query, ref, new ItemStateRun.Span(0, 0), retaining).isPresent();
+        return batch(query, ref, new IndexSpan(0, 0), retaining).isPresent();
     }
 
     /** The items of a step as they were right after it, with their present lot and recalls; without those for which it was corrected. */
     public List<SimilarItemGroup> after(PackContextPurpose query, ItemJourneyStep step) {
-        return batch(query, step.ref(), new ItemStateRun.Span(step.first(), step.last()), List.of())
+        return batch(query, step.ref(), new IndexSpan(step.first(), step.last()), List.of())
                 .map(batch -> batch.groups(leftBy(step, journeyGrouper.upTo(step, batch.cuts()))))
                 .orElse(List.of());
     }
@@ -134,7 +134,7 @@ public class PackItemContextFactory {
             if (step.first() < step.last()) {
                 groups.put(step.id(), after(queries.apply(step), step));
             } else {
-                batch(queries.apply(step), step.ref(), new ItemStateRun.Span(step.first(), step.last()), List.of())
+                batch(queries.apply(step), step.ref(), new IndexSpan(step.first(), step.last()), List.of())
                         .ifPresent(batch -> {
                             batches.put(step.id(), batch);
                             single.computeIfAbsent(step.ref(), ref -> new ArrayList<>())
@@ -233,8 +233,7 @@ public class PackItemContextFactory {
         return values;
     }
 
-    private Optional<OfBatch> batch(
-            PackContextPurpose query, String ref, ItemStateRun.Span all, List<EnabledPack> retaining) {
+    private Optional<OfBatch> batch(PackContextPurpose query, String ref, IndexSpan all, List<EnabledPack> retaining) {
         BrandPacks brand = enabledPackCache.of();
         return brand.enabled().isEmpty() && query.own().isEmpty() && retaining.isEmpty()
                 ? Optional.empty()
@@ -290,7 +289,7 @@ public class PackItemContextFactory {
         OfBatch(
                 PackContextPurpose query,
                 String ref,
-                ItemStateRun.Span all,
+                IndexSpan all,
                 PackContextCache.Described described,
                 List<EnabledPack> enabled) {
 

@@ -6,8 +6,8 @@ import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.document.StepPackValuesDocument;
 import com.jitrace.app.sync.document.StepValueCommitments;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.JourneyGrouper;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.spi.StepHistory;
 import com.jitrace.spi.packfile.StepDefinition;
 import jakarta.enterprise.context.Dependent;
@@ -73,7 +73,7 @@ public class RecordedStepReader {
 
     public RecordedSteps read(String ref, int index) {
         JourneyGrouper.SharedJourney journey = journeyGrouper
-                .of(ref, List.of(new ItemStateRun.Span(index, index)), Set.of())
+                .of(ref, List.of(new IndexSpan(index, index)), Set.of())
                 .getFirst();
         List<String> commitments = journey.events().stream()
                 .map(ItemJourneyStep::doc)

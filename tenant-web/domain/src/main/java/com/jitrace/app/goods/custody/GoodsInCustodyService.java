@@ -15,6 +15,7 @@ import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.TransitTime;
 import com.jitrace.app.sync.readmodel.UnitHistoryStep;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Comparator;
@@ -38,7 +39,7 @@ public class GoodsInCustodyService {
      */
     public record Lot(String ref, int first, int last, String status, String place, String unit, String sscc) {
         public int count() {
-            return last - first + 1;
+            return new IndexSpan(first, last).count();
         }
     }
 

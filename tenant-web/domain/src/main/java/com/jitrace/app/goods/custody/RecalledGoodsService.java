@@ -14,6 +14,7 @@ import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -37,11 +38,11 @@ public class RecalledGoodsService {
             OrganisationId brand,
             String productId,
             String ref,
-            ItemStateRun.Span items,
+            IndexSpan items,
             RecalledItemFinder.Words words,
             int inHand) {
         public int count() {
-            return items.last() - items.first() + 1;
+            return items.count();
         }
     }
 
@@ -107,12 +108,12 @@ public class RecalledGoodsService {
         return !flagged(
                         batch.brand(),
                         List.of(new RecalledItemFinder.Hull(
-                                batch.ref(), batch.productId(), new ItemStateRun.Span(index, index))))
+                                batch.ref(), batch.productId(), new IndexSpan(index, index))))
                 .isEmpty();
     }
 
     private Optional<RecalledItemFinder.Hull> hull(OrganisationId self, BatchItems items) {
-        ItemStateRun.Span span = new ItemStateRun.Span(
+        IndexSpan span = new IndexSpan(
                 items.ranges().ranges().get(0).first(), items.ranges().last());
         return accessCheckedCodeResolver
                 .findBatch(self, items.batch())
@@ -131,16 +132,11 @@ public class RecalledGoodsService {
                     readModelQueries.runs(ref, flag.span().first(), flag.span().last())) {
                 ItemState state = run.state();
                 if (state.custodian().equals(party.id()) || state.addressee().equals(party.id())) {
-                    ItemStateRun.Span both = run.span().and(flag.span()).orElseThrow();
+                    IndexSpan both = run.span().and(flag.span()).orElseThrow();
                     boolean here = state.status().equals(ItemState.RELEASED)
                             && state.addressee().isEmpty();
                     all.add(new Recalled(
-                            party.tenant(),
-                            flag.hull().product(),
-                            ref,
-                            both,
-                            flag.words(),
-                            here ? both.last() - both.first() + 1 : 0));
+                            party.tenant(), flag.hull().product(), ref, both, flag.words(), here ? both.count() : 0));
                 }
             }
         }

@@ -3,9 +3,9 @@ package com.jitrace.app.goods.custody;
 import com.jitrace.app.sync.document.ChainReferencedDocumentRepository;
 import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.ItemRun;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -19,16 +19,16 @@ public class RecalledItemFinder {
     public record Words(String reason, String remedy) {}
 
     /** The range from the first to the last of the relevant items of a batch. */
-    public record Hull(String ref, String product, ItemStateRun.Span span) {}
+    public record Hull(String ref, String product, IndexSpan span) {}
 
     /** Recalled items within a hull. */
-    public record Found(Hull hull, ItemStateRun.Span span, Words words) {
+    public record Found(Hull hull, IndexSpan span, Words words) {
         private boolean goesOnWith(Found next) {
             return hull.equals(next.hull) && words.equals(next.words) && next.span.first() <= span.last() + 1;
         }
 
         private Found and(Found next) {
-            return new Found(hull, new ItemStateRun.Span(span.first(), Math.max(span.last(), next.span.last())), words);
+            return new Found(hull, new IndexSpan(span.first(), Math.max(span.last(), next.span.last())), words);
         }
     }
 
@@ -91,19 +91,17 @@ public class RecalledItemFinder {
     }
 
     /** The items of the hull's batch that a recall covers. */
-    private List<ItemStateRun.Span> spans(CertifiedRecall.Target target, Hull hull) {
+    private List<IndexSpan> spans(CertifiedRecall.Target target, Hull hull) {
         return switch (target.scope()) {
             case "product" -> target.target().equals(hull.product()) ? List.of(hull.span()) : List.of();
             case "batch", "items" ->
-                target.target().equals(hull.ref())
-                        ? List.of(new ItemStateRun.Span(target.first(), target.last()))
-                        : List.of();
+                target.target().equals(hull.ref()) ? List.of(new IndexSpan(target.first(), target.last())) : List.of();
             case "lot" -> spans(readModelQueries.madeIn(target.target()), hull);
             default -> spans(unitRepository.contents(target.target()), hull);
         };
     }
 
-    private static List<ItemStateRun.Span> spans(List<ItemRun> rows, Hull hull) {
+    private static List<IndexSpan> spans(List<ItemRun> rows, Hull hull) {
         return rows.stream()
                 .filter(row -> row.ref().equals(hull.ref()))
                 .map(row -> row.run().span())

@@ -9,7 +9,7 @@ import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -57,7 +57,7 @@ public class UnheldGoodsAttemptPublisher {
                 place,
                 ItemSet.of(goods.stream()
                         .filter(ItemRangeOrUnit::isItems)
-                        .map(some -> new ItemSet.Stretch(some.ref(), new ItemStateRun.Span(some.first(), some.last())))
+                        .map(some -> new ItemNumberRange(some.ref(), some.first(), some.last()))
                         .toList()),
                 goods.stream().map(ItemRangeOrUnit::unit).toList());
     }
@@ -69,8 +69,7 @@ public class UnheldGoodsAttemptPublisher {
                 place,
                 items.stretches().stream()
                         .limit(NAMED_GOODS_MAX)
-                        .map(some -> new UnheldGoodsAttemptEvent.Items(
-                                some.ref(), some.span().first(), some.span().last()))
+                        .map(some -> new UnheldGoodsAttemptEvent.Items(some.ref(), some.first(), some.last()))
                         .toList(),
                 unknown.stream()
                         .flatMap(text -> Sscc.read(text).stream())

@@ -1,7 +1,6 @@
 package com.jitrace.app.goods.delivery;
 
-import com.jitrace.app.goods.selection.ItemSet;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
@@ -24,7 +23,7 @@ class DamagedOrMissingGoodsReport {
      *
      * @param held for missing pieces: whether the receiver has them according to the record, because it received the unit that should contain them
      */
-    record Subject(Kind kind, String sender, String receiver, ItemSet.Stretch pieces, boolean held) {
+    record Subject(Kind kind, String sender, String receiver, ItemNumberRange pieces, boolean held) {
         /** Both as one, if the next says the same of the pieces that follow. */
         Optional<Subject> and(Subject next) {
             boolean goesOn = kind == next.kind
@@ -32,17 +31,13 @@ class DamagedOrMissingGoodsReport {
                     && sender.equals(next.sender)
                     && receiver.equals(next.receiver)
                     && pieces.ref().equals(next.pieces.ref())
-                    && pieces.span().last() + 1 == next.pieces.span().first();
+                    && pieces.last() + 1 == next.pieces.first();
             return goesOn
                     ? Optional.of(new Subject(
                             kind,
                             sender,
                             receiver,
-                            new ItemSet.Stretch(
-                                    pieces.ref(),
-                                    new ItemStateRun.Span(
-                                            pieces.span().first(),
-                                            next.pieces.span().last())),
+                            new ItemNumberRange(pieces.ref(), pieces.first(), next.pieces.last()),
                             held))
                     : Optional.empty();
         }
@@ -79,8 +74,8 @@ class DamagedOrMissingGoodsReport {
         this.sender = subject.sender();
         this.receiver = subject.receiver();
         this.ref = subject.pieces().ref();
-        this.firstIndex = subject.pieces().span().first();
-        this.lastIndex = subject.pieces().span().last();
+        this.firstIndex = subject.pieces().first();
+        this.lastIndex = subject.pieces().last();
         this.held = subject.held();
         this.ended = "";
         this.outboxId = outboxId;
@@ -111,12 +106,7 @@ class DamagedOrMissingGoodsReport {
     }
 
     Subject subject() {
-        return new Subject(
-                Kind.valueOf(kind),
-                sender,
-                receiver,
-                new ItemSet.Stretch(ref, new ItemStateRun.Span(firstIndex, lastIndex)),
-                held);
+        return new Subject(Kind.valueOf(kind), sender, receiver, new ItemNumberRange(ref, firstIndex, lastIndex), held);
     }
 
     /** Party id of the other side. */

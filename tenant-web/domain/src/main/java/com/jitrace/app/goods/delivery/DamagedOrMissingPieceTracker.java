@@ -10,6 +10,8 @@ import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.app.text.IndexSpan;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -65,14 +67,14 @@ class DamagedOrMissingPieceTracker {
     }
 
     private List<ItemStateRun> runs(DamagedOrMissingGoodsReport report) {
-        ItemSet.Stretch pieces = report.subject().pieces();
-        int first = pieces.span().first();
-        int last = pieces.span().last();
+        ItemNumberRange pieces = report.subject().pieces();
+        int first = pieces.first();
+        int last = pieces.last();
         return ItemStateRun.within(readModelQueries.runs(pieces.ref(), first, last), first, last);
     }
 
     /** Neighbouring pieces in the same state and unit. */
-    private record Spot(ItemStateRun.Span span, ReportedPieceState state, String unit) {}
+    private record Spot(IndexSpan span, ReportedPieceState state, String unit) {}
 
     private List<Spot> spots(DamagedOrMissingGoodsReport report) {
         List<Spot> spots = new ArrayList<>();
@@ -87,7 +89,7 @@ class DamagedOrMissingPieceTracker {
                     && spots.get(last).state() == state
                     && spots.get(last).unit().equals(next.unit())) {
                 int first = spots.get(last).span().first();
-                spots.set(last, new Spot(new ItemStateRun.Span(first, run.last()), state, next.unit()));
+                spots.set(last, new Spot(new IndexSpan(first, run.last()), state, next.unit()));
             } else {
                 spots.add(next);
             }
@@ -173,7 +175,7 @@ class DamagedOrMissingPieceTracker {
     ItemSet open(SignedInUser who, DamagedOrMissingGoodsReport report, DeliveryDiscrepancyDecision decision) {
         return ItemSet.of(lines(who, report).stream()
                 .filter(line -> line.decisions().contains(decision))
-                .map(line -> new ItemSet.Stretch(line.ref(), new ItemStateRun.Span(line.first(), line.last())))
+                .map(line -> new ItemNumberRange(line.ref(), line.first(), line.last()))
                 .toList());
     }
 }

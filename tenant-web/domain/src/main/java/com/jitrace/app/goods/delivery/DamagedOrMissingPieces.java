@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.delivery;
 
+import com.jitrace.app.text.IndexSpan;
 import java.io.Serializable;
 import java.util.Set;
 
@@ -39,6 +40,6 @@ public record DamagedOrMissingPieces(
     }
 
     public int count() {
-        return last - first + 1;
+        return new IndexSpan(first, last).count();
     }
 }

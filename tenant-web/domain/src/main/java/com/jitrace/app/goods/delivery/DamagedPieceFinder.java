@@ -5,7 +5,7 @@ import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -26,15 +26,13 @@ class DamagedPieceFinder {
         ItemSet wanted = shares.stream()
                 .flatMap(share -> share.items().stream())
                 .map(items -> ItemSet.of(items.ranges().ranges().stream()
-                        .map(range ->
-                                new ItemSet.Stretch(items.batch(), new ItemStateRun.Span(range.first(), range.last())))
+                        .map(range -> new ItemNumberRange(items.batch(), range.first(), range.last()))
                         .toList()))
                 .reduce(ItemSet.NONE, ItemSet::or);
         return deliveryReportRepository.reported(DamagedOrMissingGoodsReport.Kind.DAMAGED, wanted).stretches().stream()
                 .map(some -> MovementObstacle.of(
                         MovementRefusalReason.DAMAGED,
-                        ItemRangeOrUnit.items(
-                                some.ref(), some.span().first(), some.span().last()),
+                        ItemRangeOrUnit.items(some.ref(), some.first(), some.last()),
                         ""))
                 .toList();
     }

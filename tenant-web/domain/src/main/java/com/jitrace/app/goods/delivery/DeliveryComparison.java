@@ -86,10 +86,7 @@ public final class DeliveryComparison {
 
     private static List<Difference> stretches(Kind kind, ItemSet pieces) {
         return pieces.stretches().stream()
-                .map(one -> new Difference(
-                        kind,
-                        one.ref() + " " + one.span().first() + "-" + one.span().last(),
-                        one.count()))
+                .map(one -> new Difference(kind, one.ref() + " " + one.first() + "-" + one.last(), one.count()))
                 .toList();
     }
 

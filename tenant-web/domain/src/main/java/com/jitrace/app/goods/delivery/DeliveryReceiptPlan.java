@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.delivery;
 
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.text.ItemNumberRange;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,7 +18,7 @@ record DeliveryReceiptPlan(ItemSet loose, Set<String> units, ItemSet inUnits) {
      *
      * @param unit the outermost unit that contains them, or ""
      */
-    record Coming(ItemSet.Stretch pieces, String unit) {}
+    record Coming(ItemNumberRange pieces, String unit) {}
 
     static DeliveryReceiptPlan of(List<Coming> coming, ItemSet came) {
         Set<String> units = new TreeSet<>();

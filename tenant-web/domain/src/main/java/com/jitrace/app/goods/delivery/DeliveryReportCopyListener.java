@@ -1,6 +1,5 @@
 package com.jitrace.app.goods.delivery;
 
-import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.event.StoredEvent;
@@ -9,6 +8,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -69,7 +69,7 @@ class DeliveryReportCopyListener implements DomainEventListener {
             return true;
         }
         DamagedOrMissingGoodsReport.Subject subject = report.subject();
-        ItemSet.Stretch pieces = subject.pieces();
+        ItemNumberRange pieces = subject.pieces();
         boolean sent = !report.isByUs()
                 && !readModelQueries
                         .handled(pieces.ref(), pieces.span(), Set.of(subject.sender()))
@@ -83,8 +83,8 @@ class DeliveryReportCopyListener implements DomainEventListener {
                     subject.kind().name(),
                     subject.receiver(),
                     pieces.ref(),
-                    pieces.span().first(),
-                    pieces.span().last()));
+                    pieces.first(),
+                    pieces.last()));
         }
         return sent;
     }

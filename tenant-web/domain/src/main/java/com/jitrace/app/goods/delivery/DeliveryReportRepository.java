@@ -3,8 +3,9 @@ package com.jitrace.app.goods.delivery;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.MovementStepQueries;
+import com.jitrace.app.text.IndexSpan;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ class DeliveryReportRepository {
     static final int ROWS_MAX = 200;
 
     /** The last shipment of some pieces. */
-    record Shipment(ItemJourneyStep entry, ItemSet.Stretch pieces) {}
+    record Shipment(ItemJourneyStep entry, ItemNumberRange pieces) {}
 
     private final Session session;
     private final MovementStepQueries movementStepQueries;
@@ -85,14 +86,14 @@ class DeliveryReportRepository {
     }
 
     /** The last matching shipment of each of these pieces; pieces without one are left out. */
-    List<Shipment> shipments(ItemSet.Stretch pieces, Predicate<ItemJourneyStep> wanted) {
+    List<Shipment> shipments(ItemNumberRange pieces, Predicate<ItemJourneyStep> wanted) {
         List<Shipment> found = new ArrayList<>();
-        List<ItemStateRun.Span> left = List.of(pieces.span());
+        List<IndexSpan> left = List.of(pieces.span());
         for (ItemJourneyStep entry : movementStepQueries.shipmentsOf(pieces.ref(), pieces.span())) {
-            ItemStateRun.Span sent = new ItemStateRun.Span(entry.first(), entry.last());
+            IndexSpan sent = new IndexSpan(entry.first(), entry.last());
             if (wanted.test(entry)) {
                 left.forEach(span -> span.and(sent)
-                        .ifPresent(both -> found.add(new Shipment(entry, new ItemSet.Stretch(pieces.ref(), both)))));
+                        .ifPresent(both -> found.add(new Shipment(entry, ItemNumberRange.of(pieces.ref(), both)))));
                 left = left.stream()
                         .flatMap(span -> span.without(sent).stream())
                         .toList();

@@ -9,6 +9,8 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -77,7 +79,7 @@ class DeliveryReportWriter {
             Group group,
             List<DamagedOrMissingGoodsReport.Subject> all,
             List<MovementRefusal> refusals) {
-        for (ItemSet.Stretch stretch : group.pieces().stretches()) {
+        for (ItemNumberRange stretch : group.pieces().stretches()) {
             List<DeliveryReportRepository.Shipment> shipments = isOurs(own, stretch)
                     ? deliveryReportRepository.shipments(
                             stretch, entry -> own.contains(entry.toParty()) && !own.contains(entry.sender()))
@@ -90,7 +92,7 @@ class DeliveryReportWriter {
             }
             shipments.stream()
                     .sorted(Comparator.comparingInt(
-                            shipment -> shipment.pieces().span().first()))
+                            shipment -> shipment.pieces().first()))
                     .forEach(shipment -> join(
                             all,
                             new DamagedOrMissingGoodsReport.Subject(
@@ -110,8 +112,8 @@ class DeliveryReportWriter {
     }
 
     /** Whether this organisation holds every piece or is its addressee. */
-    private boolean isOurs(Set<String> own, ItemSet.Stretch stretch) {
-        ItemStateRun.Span span = stretch.span();
+    private boolean isOurs(Set<String> own, ItemNumberRange stretch) {
+        IndexSpan span = stretch.span();
         return ItemStateRun.within(
                         readModelQueries.runs(stretch.ref(), span.first(), span.last()), span.first(), span.last())
                 .stream()
@@ -127,11 +129,9 @@ class DeliveryReportWriter {
 
     private ItemSet inHand(Set<String> own, ItemSet pieces) {
         return ItemSet.of(pieces.stretches().stream()
-                        .flatMap(one -> readModelQueries
-                                .runs(one.ref(), one.span().first(), one.span().last())
-                                .stream()
+                        .flatMap(one -> readModelQueries.runs(one.ref(), one.first(), one.last()).stream()
                                 .filter(run -> isInHand(own, run.state()))
-                                .map(run -> new ItemSet.Stretch(one.ref(), run.span())))
+                                .map(run -> ItemNumberRange.of(one.ref(), run.span())))
                         .toList())
                 .and(pieces);
     }

@@ -9,8 +9,8 @@ import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -88,10 +88,8 @@ class DeliveryScanResolver {
                 .flatMap(id -> unitRepository.find(id))
                 .filter(unit -> unitLabelRepository.concerns(unit, own))
                 .map(unit -> ItemSet.of(unitRepository.contents(unit.id()).stream()
-                        .map(row -> new ItemSet.Stretch(
-                                row.ref(),
-                                new ItemStateRun.Span(
-                                        row.run().first(), row.run().last())))
+                        .map(row -> new ItemNumberRange(
+                                row.ref(), row.run().first(), row.run().last()))
                         .toList()))
                 .orElse(ItemSet.NONE);
     }

@@ -18,6 +18,7 @@ import com.jitrace.app.sync.readmodel.MovementStepQueries;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.CancelStatement;
 import com.jitrace.chain.entry.ChainEntryReference;
@@ -162,11 +163,10 @@ class DiscrepancySettlementPlanner {
     private List<Parcel> parcels(
             DamagedOrMissingGoodsReport report, ItemSet pieces, DeliveryDiscrepancyDecision decision) {
         Map<String, Parcel> parcels = new TreeMap<>();
-        for (ItemSet.Stretch stretch : pieces.stretches()) {
-            for (ItemStateRun run : readModelQueries.runs(
-                    stretch.ref(), stretch.span().first(), stretch.span().last())) {
+        for (ItemNumberRange stretch : pieces.stretches()) {
+            for (ItemStateRun run : readModelQueries.runs(stretch.ref(), stretch.first(), stretch.last())) {
                 ReportedPieceState state = ReportedPieceState.of(report.subject(), run.state());
-                ItemSet here = ItemSet.of(List.of(new ItemSet.Stretch(stretch.ref(), run.span())))
+                ItemSet here = ItemSet.of(List.of(ItemNumberRange.of(stretch.ref(), run.span())))
                         .and(pieces);
                 if (decision == DeliveryDiscrepancyDecision.TAKE_BACK && state == ReportedPieceState.ON_THE_WAY) {
                     here.stretches()

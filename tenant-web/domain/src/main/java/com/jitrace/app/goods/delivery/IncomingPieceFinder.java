@@ -12,6 +12,7 @@ import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -84,7 +85,7 @@ class IncomingPieceFinder {
     private DeliveryReceiptPlan.Coming coming(ItemRun row) {
         List<PackedUnit> around = unitRepository.around(row.run().state().unit());
         return new DeliveryReceiptPlan.Coming(
-                new ItemSet.Stretch(row.ref(), row.run().span()),
+                ItemNumberRange.of(row.ref(), row.run().span()),
                 around.isEmpty() ? "" : around.get(around.size() - 1).id());
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.despatch;
 
 import com.jitrace.app.goods.movement.command.DespatchAdvice.AdviceLine;
-import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.text.ItemNumberRange;
 import java.util.List;
 
 /**
@@ -20,7 +20,7 @@ public record Despatch(
         String number,
         List<String> orders,
         List<AdviceLine> lines,
-        List<ItemSet.Stretch> shipped,
+        List<ItemNumberRange> shipped,
         long countedAt,
         List<DespatchDifference> differences,
         int revision,
@@ -56,6 +56,6 @@ public record Despatch(
     }
 
     public long items() {
-        return shipped.stream().mapToLong(ItemSet.Stretch::count).sum();
+        return shipped.stream().mapToLong(ItemNumberRange::count).sum();
     }
 }

@@ -8,7 +8,7 @@ import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.persistence.EmptyAsNullConverter;
 import com.jitrace.app.organisation.persistence.EpochMillisConverter;
 import com.jitrace.app.organisation.persistence.ZeroAsNullMillisConverter;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.json.bind.Jsonb;
 import jakarta.json.bind.JsonbBuilder;
 import jakarta.persistence.Column;
@@ -188,16 +188,14 @@ public class DespatchEntity {
 
     private static String written(ItemSet pieces) {
         return pieces.stretches().stream()
-                .map(one ->
-                        one.ref() + "/" + one.span().first() + "-" + one.span().last())
+                .map(one -> one.ref() + "/" + one.first() + "-" + one.last())
                 .collect(Collectors.joining("\n"));
     }
 
-    private static List<ItemSet.Stretch> stretches(String written) {
+    private static List<ItemNumberRange> stretches(String written) {
         return written.lines()
                 .map(line -> line.split("[/-]", 3))
-                .map(parts -> new ItemSet.Stretch(
-                        parts[0], new ItemStateRun.Span(Integer.parseInt(parts[1]), Integer.parseInt(parts[2]))))
+                .map(parts -> new ItemNumberRange(parts[0], Integer.parseInt(parts[1]), Integer.parseInt(parts[2])))
                 .toList();
     }
 }

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.despatch;
 
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +58,7 @@ record DespatchGoodsState(ItemSet shipped, ItemSet accounted) {
 
     static ItemSet piecesOf(List<ItemJourneyStep> steps) {
         return ItemSet.of(steps.stream()
-                .map(step -> new ItemSet.Stretch(step.ref(), new ItemStateRun.Span(step.first(), step.last())))
+                .map(step -> new ItemNumberRange(step.ref(), step.first(), step.last()))
                 .toList());
     }
 }

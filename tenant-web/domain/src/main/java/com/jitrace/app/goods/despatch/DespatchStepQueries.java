@@ -4,8 +4,9 @@ import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemQueries;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.MovementStepQueries;
+import com.jitrace.app.text.IndexSpan;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -59,27 +60,23 @@ class DespatchStepQueries {
                         since)
                 .list(
                         session,
-                        row -> new ItemSet.Stretch(
-                                row.getString("ref"),
-                                new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index")))));
+                        row -> new ItemNumberRange(
+                                row.getString("ref"), row.getInt("first_index"), row.getInt("last_index"))));
     }
 
-    private static ItemSet pieces(String ref, List<ItemStateRun.Span> spans) {
+    private static ItemSet pieces(String ref, List<IndexSpan> spans) {
         return ItemSet.of(
-                spans.stream().map(span -> new ItemSet.Stretch(ref, span)).toList());
+                spans.stream().map(span -> ItemNumberRange.of(ref, span)).toList());
     }
 
     /** For each batch, the range from its first piece to its last. */
-    static List<ItemSet.Stretch> bounds(ItemSet pieces) {
-        Map<String, ItemSet.Stretch> all = new TreeMap<>();
+    static List<ItemNumberRange> bounds(ItemSet pieces) {
+        Map<String, ItemNumberRange> all = new TreeMap<>();
         pieces.stretches()
                 .forEach(next -> all.merge(
                         next.ref(),
                         next,
-                        (first, last) -> new ItemSet.Stretch(
-                                first.ref(),
-                                new ItemStateRun.Span(
-                                        first.span().first(), last.span().last()))));
+                        (first, last) -> new ItemNumberRange(first.ref(), first.first(), last.last())));
         return List.copyOf(all.values());
     }
 }

@@ -10,6 +10,8 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -51,7 +53,7 @@ class LotAmountCounter {
     /** Pieces of other brands stay unidentified, so that a sender does not learn what else its receiver deals in. */
     List<LotAmount> of(ItemSet pieces, Set<OrganisationId> brands) {
         List<LotAmount> amounts = new ArrayList<>();
-        for (ItemSet.Stretch bounds : DespatchStepQueries.bounds(pieces)) {
+        for (ItemNumberRange bounds : DespatchStepQueries.bounds(pieces)) {
             ItemSet ofBatch = pieces.and(ItemSet.of(List.of(bounds)));
             amounts.addAll(codeLookup
                     .findBatch(bounds.ref())
@@ -66,14 +68,14 @@ class LotAmountCounter {
         return new LotAmount("", "", "", items);
     }
 
-    private List<LotAmount> of(IssuedBatch batch, ItemStateRun.Span span, ItemSet pieces) {
+    private List<LotAmount> of(IssuedBatch batch, IndexSpan span, ItemSet pieces) {
         String product = productRepository.find(batch.productId()).orElseThrow().name();
-        Map<String, List<ItemSet.Stretch>> byLot = ItemStateRun.within(
+        Map<String, List<ItemNumberRange>> byLot = ItemStateRun.within(
                         readModelQueries.runs(batch.ref(), span.first(), span.last()), span.first(), span.last())
                 .stream()
                 .collect(Collectors.groupingBy(
                         run -> run.state().lot(),
-                        Collectors.mapping(run -> new ItemSet.Stretch(batch.ref(), run.span()), Collectors.toList())));
+                        Collectors.mapping(run -> ItemNumberRange.of(batch.ref(), run.span()), Collectors.toList())));
         return byLot.entrySet().stream()
                 .map(lot -> new LotAmount(
                         batch.gtin().value(),

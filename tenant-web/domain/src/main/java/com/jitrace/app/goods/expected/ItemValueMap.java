@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.expected;
 
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.IndexRanges;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ public final class ItemValueMap<T> {
         }
 
         public int count() {
-            return last - first + 1;
+            return new IndexSpan(first, last).count();
         }
     }
 

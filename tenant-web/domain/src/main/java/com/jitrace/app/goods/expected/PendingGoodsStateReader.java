@@ -7,6 +7,7 @@ import com.jitrace.app.sync.readmodel.ItemRunTableRepository;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.IndexRanges;
@@ -112,7 +113,7 @@ public class PendingGoodsStateReader {
         ItemRunBuffer certified = itemRunTableRepository.buffer(ItemRunTable.READ_MODEL);
         certified.preload(items);
         for (BatchItems some : items) {
-            for (ItemStateRun.Span span : ItemStateRun.Span.of(some)) {
+            for (IndexSpan span : ItemStateRun.spansOf(some)) {
                 List<ItemStateRun> runs = certified.within(some.batch(), span);
                 goods.know(some.batch(), runs);
                 runs.forEach(run -> units.add(run.state().unit()));

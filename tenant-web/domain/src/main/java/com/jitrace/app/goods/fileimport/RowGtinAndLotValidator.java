@@ -14,12 +14,12 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemRunBuffer;
 import com.jitrace.app.sync.readmodel.ItemRunTable;
 import com.jitrace.app.sync.readmodel.ItemRunTableRepository;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportField;
 import com.jitrace.app.table.MappedTable;
 import com.jitrace.app.table.MappedTable.FieldRow;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.app.text.LocalisableMessage;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -128,7 +128,7 @@ public class RowGtinAndLotValidator {
     private Map<IssuedItem, String> labels(OrganisationId brand, List<IssuedItem> items) {
         return databases.readOnly(brand, () -> {
             ItemRunBuffer runs = itemRunTableRepository.buffer(ItemRunTable.READ_MODEL);
-            Function<IssuedItem, ItemStateRun.Span> span = item -> new ItemStateRun.Span(item.index(), item.index());
+            Function<IssuedItem, IndexSpan> span = item -> new IndexSpan(item.index(), item.index());
             items.stream()
                     .collect(Collectors.groupingBy(IssuedItem::ref, Collectors.mapping(span, Collectors.toList())))
                     .forEach(runs::preload);

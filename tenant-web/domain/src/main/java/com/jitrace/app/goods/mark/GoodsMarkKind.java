@@ -20,7 +20,7 @@ public enum GoodsMarkKind {
     }
 
     /** The names of the marks that stop goods, as they are stored. */
-    static List<String> stoppingNames() {
+    public static List<String> stoppingNames() {
         return Stream.of(values())
                 .filter(GoodsMarkKind::stopsGoods)
                 .map(GoodsMarkKind::name)

@@ -8,7 +8,8 @@ import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -35,31 +36,9 @@ public class GoodsMarkRepository {
         this.session = session;
     }
 
-    /** The condition that some item of this batch may have a mark. */
-    public static Sql anyOf(String ref, String productId) {
-        return Sql.of(
-                "(EXISTS (SELECT 1 FROM goods_mark_item WHERE ref = ?) OR ? IN (?))", ref, productId, testerProducts());
-    }
-
-    /** The rows {@code ref, first_index, last_index, mark_id, since} of lost and stolen items. */
-    public static Sql lostItems() {
-        return Sql.of(
-                "SELECT i.*, m.marked_at AS since FROM goods_mark_item i JOIN goods_mark m ON m.id = i.mark_id WHERE m.mark IN (?)",
-                GoodsMarkKind.stoppingNames());
-    }
-
-    /** The same for one mark. */
-    public static Sql lostItems(long id) {
-        return Sql.of("? AND m.id = ?", lostItems(), id);
-    }
-
-    /** The condition that a row with {@code ref, item_index, product_id} in this table is about a tester. */
-    public static Sql isTester(String table) {
-        return Sql.of(
-                "(" + table
-                        + ".product_id IN (?) OR EXISTS (SELECT 1 FROM goods_mark_item i JOIN goods_mark m ON m.id = i.mark_id WHERE m.mark = 'TESTER' AND i.ref = "
-                        + table + ".ref AND " + table + ".item_index BETWEEN i.first_index AND i.last_index))",
-                testerProducts());
+    /** Returns the products of which all items are testers. */
+    public List<String> testerProductIds() {
+        return testerProducts().texts(session);
     }
 
     private static Sql testerProducts() {
@@ -79,16 +58,18 @@ public class GoodsMarkRepository {
     }
 
     /** The lost and stolen items by batch. */
-    public Map<String, List<ItemStateRun.Span>> newestLostRanges(int rangesMax) {
-        return Sql.of("? ORDER BY m.id DESC LIMIT ?", lostItems(), rangesMax)
+    public Map<String, List<IndexSpan>> newestLostRanges(int rangesMax) {
+        return Sql.of(
+                        "SELECT i.* FROM goods_mark_item i JOIN goods_mark m ON m.id = i.mark_id WHERE m.mark IN (?) ORDER BY m.id DESC LIMIT ?",
+                        GoodsMarkKind.stoppingNames(),
+                        rangesMax)
                 .list(
                         session,
-                        row -> new ItemSet.Stretch(
-                                row.getString("ref"),
-                                new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index"))))
+                        row -> new ItemNumberRange(
+                                row.getString("ref"), row.getInt("first_index"), row.getInt("last_index")))
                 .stream()
                 .collect(Collectors.groupingBy(
-                        ItemSet.Stretch::ref, Collectors.mapping(ItemSet.Stretch::span, Collectors.toList())));
+                        ItemNumberRange::ref, Collectors.mapping(ItemNumberRange::span, Collectors.toList())));
     }
 
     /** The losses of which some items are not found yet. */
@@ -117,7 +98,7 @@ public class GoodsMarkRepository {
     int remove(ItemSet items, long now) {
         int removed = 0;
         for (String ref : new TreeSet<>(items.refs())) {
-            Map<Long, List<ItemSet.Stretch>> byMark = Sql.of(
+            Map<Long, List<ItemNumberRange>> byMark = Sql.of(
                             "SELECT first_index, last_index, mark_id FROM goods_mark_item WHERE ref = ? FOR UPDATE",
                             ref)
                     .list(session, MarkedRange.class)
@@ -125,11 +106,10 @@ public class GoodsMarkRepository {
                     .collect(Collectors.groupingBy(
                             MarkedRange::markId,
                             Collectors.mapping(
-                                    row -> new ItemSet.Stretch(
-                                            ref, new ItemStateRun.Span(row.firstIndex(), row.lastIndex())),
+                                    row -> new ItemNumberRange(ref, row.firstIndex(), row.lastIndex()),
                                     Collectors.toList())));
             Sql.of("DELETE FROM goods_mark_item WHERE ref = ?", ref).execute(session);
-            for (Map.Entry<Long, List<ItemSet.Stretch>> mark : byMark.entrySet()) {
+            for (Map.Entry<Long, List<ItemNumberRange>> mark : byMark.entrySet()) {
                 ItemSet marked = ItemSet.of(mark.getValue());
                 removed += marked.and(items).count();
                 insert(mark.getKey(), marked.without(items));
@@ -168,8 +148,7 @@ public class GoodsMarkRepository {
                 session,
                 "INSERT INTO goods_mark_item (ref, first_index, last_index, mark_id)",
                 items.stretches().stream()
-                        .map(some -> List.of(
-                                some.ref(), some.span().first(), some.span().last(), id))
+                        .map(some -> List.of(some.ref(), some.first(), some.last(), id))
                         .toList(),
                 "");
     }

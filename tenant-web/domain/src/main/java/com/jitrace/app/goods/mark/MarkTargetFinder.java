@@ -14,7 +14,6 @@ import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -90,7 +89,7 @@ class MarkTargetFinder {
         return items.and(ItemSet.of(items.refs().stream()
                 .flatMap(ref -> readModelQueries.runs(ref).stream()
                         .filter(run -> run.state().status().equals(ItemState.SOLD))
-                        .map(run -> new ItemSet.Stretch(ref, new ItemStateRun.Span(run.first(), run.last()))))
+                        .map(run -> new ItemNumberRange(ref, run.first(), run.last())))
                 .toList()));
     }
 
@@ -134,8 +133,8 @@ class MarkTargetFinder {
         List<String> names = !units.isEmpty() && units.size() == labels.typed().size()
                 ? units
                 : items.stretches().stream()
-                        .map(some -> some.ref() + " " + (some.span().first() + 1)
-                                + (some.count() == 1 ? "" : "–" + (some.span().last() + 1)))
+                        .map(some -> some.ref() + " " + (some.first() + 1)
+                                + (some.count() == 1 ? "" : "–" + (some.last() + 1)))
                         .toList();
         return names.stream()
                 .limit(TITLE_NAMES_MAX)

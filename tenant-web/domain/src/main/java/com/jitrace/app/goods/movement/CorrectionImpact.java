@@ -2,9 +2,10 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.app.text.IndexSpan;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.ChainEntryReference;
 import com.jitrace.chain.entry.ChainLimits;
 import com.jitrace.chain.entry.CorrectStatement;
@@ -48,7 +49,7 @@ record CorrectionImpact(
             EventGoods named) {
         List<ItemJourneyStep> steps = readModelQueries.stepsOf(entry.toString());
         ItemSet all = ItemSet.of(steps.stream()
-                .map(step -> new ItemSet.Stretch(step.ref(), span(step)))
+                .map(step -> ItemNumberRange.of(step.ref(), span(step)))
                 .toList());
         if (named instanceof EventGoods.OfUnit unit) {
             boolean moved = !steps.isEmpty()
@@ -65,7 +66,7 @@ record CorrectionImpact(
                 steps.stream().collect(Collectors.toMap(ItemJourneyStep::ref, step -> step, (one, other) -> one));
         ItemSet movedOn = ItemSet.of(byBatch.values().stream()
                         .flatMap(step -> readModelQueries.touchedSince(step, Long.MAX_VALUE).stream()
-                                .map(span -> new ItemSet.Stretch(step.ref(), span)))
+                                .map(span -> ItemNumberRange.of(step.ref(), span)))
                         .toList())
                 .and(all);
         return new CorrectionImpact(
@@ -105,7 +106,7 @@ record CorrectionImpact(
                 restoration);
     }
 
-    private static ItemStateRun.Span span(ItemJourneyStep step) {
-        return new ItemStateRun.Span(step.first(), step.last());
+    private static IndexSpan span(ItemJourneyStep step) {
+        return new IndexSpan(step.first(), step.last());
     }
 }

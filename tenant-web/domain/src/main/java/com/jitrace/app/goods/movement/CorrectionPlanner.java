@@ -191,8 +191,7 @@ class CorrectionPlanner {
 
     private static List<ItemRangeOrUnit> movedOn(List<CorrectionImpact> reversals) {
         return reversals.stream().map(CorrectionImpact::movedOn).reduce(ItemSet.NONE, ItemSet::or).stretches().stream()
-                .map(some -> ItemRangeOrUnit.items(
-                        some.ref(), some.span().first(), some.span().last()))
+                .map(some -> ItemRangeOrUnit.items(some.ref(), some.first(), some.last()))
                 .toList();
     }
 }

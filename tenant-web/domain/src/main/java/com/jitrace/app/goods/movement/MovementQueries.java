@@ -39,7 +39,7 @@ class MovementQueries {
         ItemValueMap<List<ItemJourneyStep>> journeys = new ItemValueMap<>(List.of());
         ItemListJoiner.joined(items.stream())
                 .forEach(some -> itemEventRepository
-                        .near(some.batch(), ItemStateRun.Span.of(some), Long.MAX_VALUE)
+                        .near(some.batch(), ItemStateRun.spansOf(some), Long.MAX_VALUE)
                         .forEach(step -> journeys.change(
                                 List.of(new BatchItems(step.ref(), IndexRanges.of(step.first(), step.last()))),
                                 way -> Stream.concat(way.stream(), Stream.of(step))

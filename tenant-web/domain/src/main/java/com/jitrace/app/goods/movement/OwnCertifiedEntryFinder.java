@@ -9,9 +9,9 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.AssignLotStatement;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.CorrectStatement;
@@ -64,7 +64,7 @@ class OwnCertifiedEntryFinder {
                         .mapToObj(index ->
                                 readModelQueries.stepsOf(certified.entry(index).toString()))
                         .flatMap(List::stream)
-                        .map(step -> new ItemSet.Stretch(step.ref(), new ItemStateRun.Span(step.first(), step.last())))
+                        .map(step -> new ItemNumberRange(step.ref(), step.first(), step.last()))
                         .toList()));
     }
 

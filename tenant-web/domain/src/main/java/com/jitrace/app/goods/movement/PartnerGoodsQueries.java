@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.arrival.DeliveryStateQueries;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.DeliveryStateQueries;
 import com.jitrace.app.sync.readmodel.StockQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;

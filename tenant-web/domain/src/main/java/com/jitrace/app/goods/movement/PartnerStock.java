@@ -5,8 +5,8 @@ import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.app.sync.readmodel.ItemRun;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.ChainLimits;
 import com.jitrace.chain.entry.EventGoods;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ record PartnerStock(
     /** So many ranges fit into the bytes of an entry. */
     private static final int ENTRY_RANGES_MAX = 1_000;
 
-    private record Held(ItemSet.Stretch items, String custodian, String unit, String product) {}
+    private record Held(ItemNumberRange items, String custodian, String unit, String product) {}
 
     /** By custodian: a share for each outermost unit, and the loose items in portions that fit into an entry. */
     Map<String, List<SelectionBrandShare>> shares() {
@@ -56,7 +56,7 @@ record PartnerStock(
         return runs.stream()
                 .flatMap(row -> Stream.ofNullable(products.get(row.ref()))
                         .map(product -> new Held(
-                                new ItemSet.Stretch(row.ref(), row.run().span()),
+                                ItemNumberRange.of(row.ref(), row.run().span()),
                                 row.run().state().custodian(),
                                 row.run().state().unit(),
                                 product)))
@@ -73,16 +73,15 @@ record PartnerStock(
         List<List<Held>> portions = new ArrayList<>(List.of(new ArrayList<>()));
         int room = ChainLimits.ENTRY_ITEMS_MAX;
         for (Held run : runs) {
-            for (int first = run.items().span().first();
-                    first <= run.items().span().last(); ) {
+            for (int first = run.items().first(); first <= run.items().last(); ) {
                 if (room == 0 || portions.getLast().size() == ENTRY_RANGES_MAX) {
                     portions.add(new ArrayList<>());
                     room = ChainLimits.ENTRY_ITEMS_MAX;
                 }
-                int items = Math.min(room, run.items().span().last() - first + 1);
+                int items = Math.min(room, run.items().last() - first + 1);
                 portions.getLast()
                         .add(new Held(
-                                new ItemSet.Stretch(run.items().ref(), new ItemStateRun.Span(first, first + items - 1)),
+                                new ItemNumberRange(run.items().ref(), first, first + items - 1),
                                 run.custodian(),
                                 "",
                                 run.product()));

@@ -9,8 +9,8 @@ import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.text.BilingualText;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.spi.Finding;
@@ -28,7 +28,7 @@ final class PlannedStepStops {
 
     private final PlannedStep sale;
     private final Set<Map.Entry<OrganisationId, StoppedSale>> byBrand = new LinkedHashSet<>();
-    private final List<ItemSet.Stretch> recalled = new ArrayList<>();
+    private final List<ItemNumberRange> recalled = new ArrayList<>();
 
     PlannedStepStops(PlannedStep sale) {
         this.sale = sale;
@@ -41,7 +41,7 @@ final class PlannedStepStops {
     /** @param goods as they are before the sale */
     void add(PendingGoodsState goods, MovementRefusalReason why, ItemRangeOrUnit items) {
         if (why == MovementRefusalReason.RECALLED) {
-            recalled.add(new ItemSet.Stretch(items.ref(), new ItemStateRun.Span(items.first(), items.last())));
+            recalled.add(new ItemNumberRange(items.ref(), items.first(), items.last()));
         }
         sale.findings.add(why == MovementRefusalReason.RECALLED ? SOLD_RECALLED : SOLD_STOPPED);
         // their alerts are made from the chain, and end with the hold or the mark

@@ -1,7 +1,6 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.selection.ItemSet;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 
 /**
  * Neighbouring items that were stopped when their sale was reported.
@@ -20,7 +19,7 @@ public record StoppedSale(
         String soldOn,
         String region,
         String city) {
-    public ItemSet.Stretch items() {
-        return new ItemSet.Stretch(ref, new ItemStateRun.Span(firstIndex, lastIndex));
+    public ItemNumberRange items() {
+        return new ItemNumberRange(ref, firstIndex, lastIndex);
     }
 }

@@ -81,7 +81,7 @@ public class NfcTagService implements ApprovalHandler {
                 || items.last() >= batch.get().batchCount()) {
             return new NotAsked(new MovementRefusal("", "capture.range"));
         }
-        int count = items.last() - items.first() + 1;
+        int count = items.span().count();
         if (count > ITEMS_MAX) {
             return new NotAsked(new MovementRefusal("", "tags.too-many").withArguments(ITEMS_MAX));
         }

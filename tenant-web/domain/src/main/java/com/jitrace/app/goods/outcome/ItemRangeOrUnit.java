@@ -1,5 +1,8 @@
 package com.jitrace.app.goods.outcome;
 
+import com.jitrace.app.text.IndexSpan;
+import com.jitrace.app.text.ItemNumberRange;
+
 /**
  * Neighbouring items of one batch, or a unit.
  *
@@ -22,12 +25,12 @@ public record ItemRangeOrUnit(String ref, int first, int last, String unit) {
     }
 
     public boolean has(String batch, int index) {
-        return ref.equals(batch) && first <= index && index <= last;
+        return new ItemNumberRange(ref, first, last).contains(batch, index);
     }
 
     /** The number of things named; a unit counts as one. */
     public int count() {
-        return last - first + 1;
+        return new IndexSpan(first, last).count();
     }
 
     /** The notation of the chain and the REST API: "T2B75/12", "T2B75/12-59" or the unit. */

@@ -5,6 +5,8 @@ import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.MovementStatement;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -29,23 +31,23 @@ class CodeStateSorter {
     }
 
     /** Those of a range with this status on the chain. */
-    ItemSet having(String ref, ItemStateRun.Span span, String status) {
+    ItemSet having(String ref, IndexSpan span, String status) {
         return ItemSet.of(
                 ItemStateRun.within(readModelQueries.runs(ref, span.first(), span.last()), span.first(), span.last())
                         .stream()
                         .filter(run -> run.state().status().equals(status))
-                        .map(run -> new ItemSet.Stretch(ref, run.span()))
+                        .map(run -> ItemNumberRange.of(ref, run.span()))
                         .toList());
     }
 
     /** The released items of an order that have no lot. */
     ItemSet withoutLot(PrintOrder order) {
-        ItemStateRun.Span span = order.span();
+        IndexSpan span = order.span();
         return ItemSet.of(readModelQueries.runs(order.ref(), span.first(), span.last()).stream()
                         .filter(run -> run.state().lot().isEmpty()
                                 && Set.of(ItemState.RELEASED, ItemState.SOLD, ItemState.CONSUMED)
                                         .contains(run.state().status()))
-                        .map(run -> new ItemSet.Stretch(order.ref(), run.span()))
+                        .map(run -> ItemNumberRange.of(order.ref(), run.span()))
                         .toList())
                 .and(order.items());
     }

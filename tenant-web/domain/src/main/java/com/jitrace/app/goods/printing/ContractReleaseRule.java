@@ -12,6 +12,7 @@ import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -82,11 +83,11 @@ class ContractReleaseRule implements MovementRule {
     private ItemSet having(ItemSet items, String status) {
         return ItemSet.of(items.items().stream()
                         .flatMap(batch -> {
-                            List<ItemStateRun.Span> spans = ItemStateRun.Span.of(batch);
+                            List<IndexSpan> spans = ItemStateRun.spansOf(batch);
                             return codeStateSorter
                                     .having(
                                             batch.batch(),
-                                            new ItemStateRun.Span(
+                                            new IndexSpan(
                                                     spans.getFirst().first(),
                                                     spans.getLast().last()),
                                             status)
@@ -99,11 +100,7 @@ class ContractReleaseRule implements MovementRule {
 
     private static List<MovementObstacle> blocked(ItemSet items, MovementRefusalReason why) {
         return items.stretches().stream()
-                .map(some -> MovementObstacle.of(
-                        why,
-                        ItemRangeOrUnit.items(
-                                some.ref(), some.span().first(), some.span().last()),
-                        ""))
+                .map(some -> MovementObstacle.of(why, ItemRangeOrUnit.items(some.ref(), some.first(), some.last()), ""))
                 .toList();
     }
 }

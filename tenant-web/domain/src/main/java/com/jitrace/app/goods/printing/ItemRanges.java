@@ -2,6 +2,7 @@ package com.jitrace.app.goods.printing;
 
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.ChainLimits;
 import com.jitrace.chain.entry.IndexRanges;
@@ -32,14 +33,14 @@ final class ItemRanges {
     static List<GoodsSelection.OfRanges> portions(ItemSet items) {
         List<List<GoodsSelection.Range>> portions = new ArrayList<>();
         int room = 0;
-        for (ItemSet.Stretch stretch : items.stretches()) {
-            int first = stretch.span().first();
-            while (first <= stretch.span().last()) {
+        for (ItemNumberRange stretch : items.stretches()) {
+            int first = stretch.first();
+            while (first <= stretch.last()) {
                 if (room == 0 || portions.getLast().size() == PORTION_RANGES_MAX) {
                     portions.add(new ArrayList<>());
                     room = ChainLimits.ENTRY_ITEMS_MAX;
                 }
-                int taken = Math.min(room, stretch.span().last() - first + 1);
+                int taken = Math.min(room, stretch.last() - first + 1);
                 portions.getLast().add(new GoodsSelection.Range(stretch.ref(), first, first + taken - 1));
                 first += taken;
                 room -= taken;

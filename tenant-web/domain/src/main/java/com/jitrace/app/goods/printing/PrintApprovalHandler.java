@@ -1,12 +1,12 @@
 package com.jitrace.app.goods.printing;
 
 import com.jitrace.app.goods.code.HiddenCodeRangeRepository;
-import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalHandler;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.job.JobService;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -65,11 +65,11 @@ class PrintApprovalHandler implements ApprovalHandler {
 
     Executed start(PrintOrderEntity stored, PrintOrder order) {
         if (order.hasHiddenCodes()) {
-            List<ItemSet.Stretch> items = order.items().stretches();
+            List<ItemNumberRange> items = order.items().stretches();
             hiddenCodeRangeRepository.add(
                     items.getFirst().ref(),
-                    items.getFirst().span().first(),
-                    items.getLast().span().last());
+                    items.getFirst().first(),
+                    items.getLast().last());
         }
         String job = jobService.start(order.writing()).id();
         stored.startWriting(job);

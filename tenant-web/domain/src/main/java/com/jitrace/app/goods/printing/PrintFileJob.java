@@ -79,8 +79,7 @@ class PrintFileJob implements JobHandler {
                         order.items().count())
                 .orElseThrow();
         int[] indexes = order.items().stretches().stream()
-                .flatMapToInt(one ->
-                        IntStream.rangeClosed(one.span().first(), one.span().last()))
+                .flatMapToInt(one -> IntStream.rangeClosed(one.first(), one.last()))
                 .toArray();
         PrivateResultFile result = new PrivateResultFile(run);
         new LabelArchive(proof, order.archive().format(), order.archive().labelsPerFile())

@@ -6,7 +6,8 @@ import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.job.JobRequest;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.util.List;
 import java.util.Optional;
@@ -73,10 +74,9 @@ public record PrintOrder(
     }
 
     /** Counted from 0. */
-    public ItemStateRun.Span span() {
-        List<ItemSet.Stretch> all = items.stretches();
-        return new ItemStateRun.Span(
-                all.getFirst().span().first(), all.getLast().span().last());
+    public IndexSpan span() {
+        List<ItemNumberRange> all = items.stretches();
+        return new IndexSpan(all.getFirst().first(), all.getLast().last());
     }
 
     /** Whether this user, who can see the order, is on the side that downloads its files. */

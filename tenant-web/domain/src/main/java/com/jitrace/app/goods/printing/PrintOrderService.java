@@ -16,7 +16,7 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -107,8 +107,8 @@ public class PrintOrderService {
             return PrintOrderStepResult.refused("first", "capture.range");
         }
         ItemSet items = ItemSet.of(batch.ref(), request.first(), last)
-                .without(codeStateSorter.having(
-                        batch.ref(), new ItemStateRun.Span(request.first(), last), ItemState.CANCELLED));
+                .without(
+                        codeStateSorter.having(batch.ref(), new IndexSpan(request.first(), last), ItemState.CANCELLED));
         LabelFormat format = request.format();
         if (items.isEmpty() || items.count() > format.labelsMax) {
             return PrintOrderStepResult.refused("last", "print.count-bad", format.labelsMax);

@@ -57,10 +57,7 @@ class PrintedLotFinder implements PrintedLots {
                 .flatMap(order -> order.items().and(open).stretches().stream()
                         .map(some -> MovementObstacle.of(
                                 MovementRefusalReason.OTHER_PRINTED_LOT,
-                                ItemRangeOrUnit.items(
-                                        some.ref(),
-                                        some.span().first(),
-                                        some.span().last()),
+                                ItemRangeOrUnit.items(some.ref(), some.first(), some.last()),
                                 order.lot())))
                 .toList();
     }

@@ -44,8 +44,7 @@ class WastedCodesRule implements MovementRule {
 
         return databases.readOnly(brand, () -> printOrderQueries.unacceptedWaste(released.refs())).stream()
                 .flatMap(wasted -> wasted.and(released).stretches().stream().limit(1))
-                .map(first ->
-                        new MovementRefusal(first.ref() + "/" + first.span().first(), "print.wasted-not-released"))
+                .map(first -> new MovementRefusal(first.ref() + "/" + first.first(), "print.wasted-not-released"))
                 .toList();
     }
 }

@@ -3,8 +3,8 @@ package com.jitrace.app.goods.printing;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.selection.ItemSet;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.text.SpellingNormaliser;
 import java.util.ArrayList;
@@ -45,19 +45,18 @@ record WastedLabelList(ItemSet items, List<String> unknown) {
     }
 
     static WastedLabelList read(List<String> entries, PrintOrder order, Function<Code, OptionalInt> codes) {
-        List<ItemSet.Stretch> named = new ArrayList<>();
+        List<ItemNumberRange> named = new ArrayList<>();
         List<String> unknown = new ArrayList<>();
         entries.forEach(entry -> labels(entry, order, codes)
                 .ifPresentOrElse(
-                        items -> named.add(
-                                new ItemSet.Stretch(items.ref(), new ItemStateRun.Span(items.first(), items.last()))),
+                        items -> named.add(new ItemNumberRange(items.ref(), items.first(), items.last())),
                         () -> unknown.add(entry)));
         return new WastedLabelList(ItemSet.of(named).and(order.items()), unknown);
     }
 
     /** Empty unless they belong to the order. */
     static Optional<ItemNumberRange> labels(String entry, PrintOrder order, Function<Code, OptionalInt> codes) {
-        ItemStateRun.Span ordered = order.span();
+        IndexSpan ordered = order.span();
         return ItemNumberRange.read(order.ref() + " " + entry)
                 .or(() -> ItemNumberRange.read(entry))
                 .or(() -> ScannedLabelText.code(entry)

@@ -12,6 +12,7 @@ import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.ChainLimits;
@@ -48,7 +49,7 @@ public class PartCommissioner {
      */
     public record Piece(String ref, int first, int last, String doc, boolean isDelivery) {
         int count() {
-            return last - first + 1;
+            return new IndexSpan(first, last).count();
         }
     }
 

@@ -3,7 +3,8 @@ package com.jitrace.app.goods.selection;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.unit.Sscc;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.BatchItems;
 import java.util.Arrays;
 import java.util.List;
@@ -90,7 +91,11 @@ public sealed interface GoodsSelection {
     }
 
     /** Items first…last (both included, counted from 0) of one batch. */
-    record Range(String ref, int first, int last) implements GoodsSelection {}
+    record Range(String ref, int first, int last) implements GoodsSelection {
+        public IndexSpan span() {
+            return new IndexSpan(first, last);
+        }
+    }
 
     /** Several ranges that do not overlap, in any order. */
     record OfRanges(List<Range> ranges) implements GoodsSelection {
@@ -100,7 +105,7 @@ public sealed interface GoodsSelection {
         /** The items as entries name them: ascending, with neighbours joined. */
         public List<BatchItems> items() {
             return ItemSet.of(ranges.stream()
-                            .map(one -> new ItemSet.Stretch(one.ref(), new ItemStateRun.Span(one.first(), one.last())))
+                            .map(one -> ItemNumberRange.of(one.ref(), one.span()))
                             .toList())
                     .items();
         }

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.selection;
 
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.IndexRanges;
 import java.util.ArrayList;
@@ -14,28 +15,21 @@ import java.util.TreeMap;
 public final class ItemSet {
     public static final ItemSet NONE = new ItemSet(Map.of());
 
-    /** Items first…last of one batch, counted from 0. */
-    public record Stretch(String ref, ItemStateRun.Span span) {
-        public int count() {
-            return span.last() - span.first() + 1;
-        }
-    }
-
     private final Map<String, BitSet> byRef;
 
     private ItemSet(Map<String, BitSet> byRef) {
         this.byRef = byRef;
     }
 
-    public static ItemSet of(List<Stretch> stretches) {
+    public static ItemSet of(List<ItemNumberRange> stretches) {
         Map<String, BitSet> all = new TreeMap<>();
-        stretches.forEach(one -> all.computeIfAbsent(one.ref(), ref -> new BitSet())
-                .set(one.span().first(), one.span().last() + 1));
+        stretches.forEach(
+                one -> all.computeIfAbsent(one.ref(), ref -> new BitSet()).set(one.first(), one.last() + 1));
         return new ItemSet(all);
     }
 
     public static ItemSet of(String ref, int first, int last) {
-        return of(List.of(new Stretch(ref, new ItemStateRun.Span(first, last))));
+        return of(List.of(new ItemNumberRange(ref, first, last)));
     }
 
     /** A bit is an item's index. */
@@ -56,7 +50,7 @@ public final class ItemSet {
     public static ItemSet ofItems(List<BatchItems> items) {
         return of(items.stream()
                 .flatMap(some -> some.ranges().ranges().stream()
-                        .map(range -> new Stretch(some.batch(), new ItemStateRun.Span(range.first(), range.last()))))
+                        .map(range -> new ItemNumberRange(some.batch(), range.first(), range.last())))
                 .toList());
     }
 
@@ -90,7 +84,7 @@ public final class ItemSet {
         return new ItemSet(all);
     }
 
-    public boolean contains(String ref, ItemStateRun.Span span) {
+    public boolean contains(String ref, IndexSpan span) {
         BitSet bits = byRef.get(ref);
         return bits != null && bits.nextClearBit(span.first()) > span.last();
     }
@@ -108,12 +102,12 @@ public final class ItemSet {
     }
 
     /** The items as ranges, ascending. */
-    public List<Stretch> stretches() {
-        List<Stretch> all = new ArrayList<>();
+    public List<ItemNumberRange> stretches() {
+        List<ItemNumberRange> all = new ArrayList<>();
         byRef.forEach((ref, bits) -> {
             for (int first = bits.nextSetBit(0); first >= 0; ) {
                 int end = bits.nextClearBit(first);
-                all.add(new Stretch(ref, new ItemStateRun.Span(first, end - 1)));
+                all.add(new ItemNumberRange(ref, first, end - 1));
                 first = bits.nextSetBit(end);
             }
         });

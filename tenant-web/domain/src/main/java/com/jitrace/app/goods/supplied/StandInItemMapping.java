@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.supplied;
 
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.ItemReference;
 import java.util.BitSet;
@@ -22,8 +22,8 @@ public record StandInItemMapping(String ref, IndexRanges items, String standInRe
                 .toArray();
     }
 
-    public ItemStateRun.Span span() {
-        return new ItemStateRun.Span(items.ranges().getFirst().first(), items.last());
+    public IndexSpan span() {
+        return new IndexSpan(items.ranges().getFirst().first(), items.last());
     }
 
     /** The stand-ins of those pairs that have not ended. */

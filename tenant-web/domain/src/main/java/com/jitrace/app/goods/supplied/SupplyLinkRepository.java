@@ -2,7 +2,7 @@ package com.jitrace.app.goods.supplied;
 
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -23,11 +23,6 @@ public class SupplyLinkRepository {
     @Inject
     SupplyLinkRepository(Session session) {
         this.session = session;
-    }
-
-    /** A condition: some of this batch was ever supplied. */
-    public static Sql anyOf(String ref) {
-        return Sql.of("EXISTS (SELECT 1 FROM supply_link WHERE ref = ?)", ref);
     }
 
     /** Repeatable. */
@@ -62,13 +57,13 @@ public class SupplyLinkRepository {
 
     /** Empty if its supply was voided. */
     public Optional<ItemReference> standInOf(String ref, int index) {
-        return where(standing(ref, new ItemStateRun.Span(index, index))).stream()
+        return where(standing(ref, new IndexSpan(index, index))).stream()
                 .flatMap(pairs -> pairs.standInOf(index).stream())
                 .findFirst();
     }
 
     /** Those of these items that are with a customer by a supply that stands, and perhaps their neighbours. */
-    public BitSet supplied(String ref, ItemStateRun.Span items) {
+    public BitSet supplied(String ref, IndexSpan items) {
         BitSet all = new BitSet();
         where(standing(ref, items)).forEach(pairs -> all.or(pairs.supplied()));
         return all;
@@ -98,9 +93,7 @@ public class SupplyLinkRepository {
     /** Whether one of these parties has supplied the item, and that was voided. */
     public boolean isVoided(Collection<String> parties, String ref, int index) {
         return where(Sql.of(
-                        "voided_at > 0 AND party IN (?) AND ?",
-                        parties,
-                        overlapping(ref, new ItemStateRun.Span(index, index))))
+                        "voided_at > 0 AND party IN (?) AND ?", parties, overlapping(ref, new IndexSpan(index, index))))
                 .stream()
                 .anyMatch(pairs -> pairs.standInOf(index).isPresent());
     }
@@ -111,11 +104,11 @@ public class SupplyLinkRepository {
                 .first(session, row -> row.getLong("voided_at"));
     }
 
-    private static Sql standing(String ref, ItemStateRun.Span items) {
+    private static Sql standing(String ref, IndexSpan items) {
         return Sql.of("voided_at = 0 AND ?", overlapping(ref, items));
     }
 
-    private static Sql overlapping(String ref, ItemStateRun.Span items) {
+    private static Sql overlapping(String ref, IndexSpan items) {
         return Sql.of("ref = ? AND first_index <= ? AND last_index >= ?", ref, items.last(), items.first());
     }
 

@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -122,7 +123,7 @@ class TransportEndListener implements DomainEventListener {
         ItemSet left = TransportItems.pieces(transportedGoodsRepository.items(transport.id()));
         List<ItemJourneyStep> steps = left.stretches().stream()
                 .collect(Collectors.groupingBy(
-                        ItemSet.Stretch::ref, Collectors.mapping(ItemSet.Stretch::span, Collectors.toList())))
+                        ItemNumberRange::ref, Collectors.mapping(ItemNumberRange::span, Collectors.toList())))
                 .entrySet()
                 .stream()
                 .flatMap(batch -> itemEventRepository.near(batch.getKey(), batch.getValue(), Long.MAX_VALUE).stream())

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.transport;
 
 import com.jitrace.app.goods.selection.ItemSet;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import java.util.List;
 
 /**
@@ -12,7 +12,7 @@ import java.util.List;
 public record TransportItems(long leafIndex, String ref, int firstIndex, int lastIndex, String unit) {
     public static ItemSet pieces(List<TransportItems> all) {
         return ItemSet.of(all.stream()
-                .map(some -> new ItemSet.Stretch(some.ref, new ItemStateRun.Span(some.firstIndex, some.lastIndex)))
+                .map(some -> new ItemNumberRange(some.ref, some.firstIndex, some.lastIndex))
                 .toList());
     }
 }

@@ -177,8 +177,8 @@ public class VisibleTransportQueries {
                                 .map(some -> Sql.of(
                                         "ref = ? AND first_index <= ? AND last_index >= ?",
                                         some.ref(),
-                                        some.span().last(),
-                                        some.span().first())))
+                                        some.last(),
+                                        some.first())))
                 .toList();
         return Sql.of("id IN (SELECT transport_id FROM transport_item WHERE ?)", Sql.joined(" OR ", ranges));
     }

@@ -17,8 +17,8 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemRun;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.spi.ProcessStep;
 import com.jitrace.spi.Values;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -171,8 +171,7 @@ class DraftRulesDryRunJob implements JobHandler {
         }
         PackContextPurpose query = PackContextPurpose.of(PackContextPurpose.Purpose.RULES, party, clock.instant())
                 .withOwn(Optional.of(draft));
-        List<ItemStateRun.Span> spans =
-                runs.stream().map(one -> one.run().span()).toList();
+        List<IndexSpan> spans = runs.stream().map(one -> one.run().span()).toList();
         ProcessStep.Party by = new ProcessStep.Party(party, "", true);
         for (SimilarItemGroup group : databases.readOnly(brand, () -> packItemContextFactory.of(query, ref, spans))) {
             group.packs().stream()

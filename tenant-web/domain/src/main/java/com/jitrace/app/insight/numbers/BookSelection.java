@@ -70,4 +70,9 @@ public record BookSelection(
         }
         return by.isPlace() ? this::nameOfPlace : UnaryOperator.identity();
     }
+
+    /** Returns the first day of each of its days or months, counted since 1970. */
+    List<Long> startDays() {
+        return period().starts(by()).stream().map(LocalDate::toEpochDay).toList();
+    }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.insight.numbers;
 
-import com.jitrace.app.insight.stock.GoodsListQueries;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -69,7 +69,7 @@ class CheckMeasureQueries {
             case PRODUCT -> Sql.of("product_id");
             case PLACE -> Sql.of("place");
             case COUNTRY -> Sql.of("LEFT(place, 2)");
-            case DAY, MONTH -> numberOfDay(selection, Sql.of("LEAST(own_day, ?)", today));
+            case DAY, MONTH -> Sql.of("CAST(INTERVAL(LEAST(own_day, ?), ?) AS CHAR(4))", today, selection.startDays());
             case TOTAL, PARTY -> Sql.of("''");
         };
         return Sql.of(
@@ -85,17 +85,27 @@ class CheckMeasureQueries {
                                 !selection.goods().product().isEmpty(),
                                 "product_id = ?",
                                 Sql.ascii(selection.goods().product())),
-                GoodsListQueries.at(selection.place()));
+                SqlList.inPlace(selection.place(), Sql.of("place")));
     }
 
-    /** The number of the row for a day since 1970. */
-    static Sql numberOfDay(BookSelection selection, Sql day) {
+    List<GoodsOverviewService.CheckedItem> oftenChecked(String product, int checksMin, int rowsMax) {
         return Sql.of(
-                "CAST(INTERVAL(?, ?) AS CHAR(4))",
-                day,
-                selection.period().starts(selection.by()).stream()
-                        .map(LocalDate::toEpochDay)
-                        .toList());
+                        "SELECT s.ref, s.item_index, s.checks, (SELECT COUNT(DISTINCT region) FROM item_check c WHERE c.ref = s.ref"
+                                + " AND c.item_index = s.item_index AND c.region <> '') AS regions FROM (SELECT * FROM item_check_sum"
+                                + " WHERE ? ORDER BY checks DESC LIMIT ?) s ORDER BY s.checks DESC, s.ref, s.item_index",
+                        Sql.of("checks >= ?", checksMin)
+                                .andIf(
+                                        !product.isEmpty(),
+                                        "ref IN (SELECT b.ref FROM code_batch b WHERE b.product_id = ?)",
+                                        Sql.ascii(product)),
+                        rowsMax)
+                .list(
+                        session,
+                        row -> new GoodsOverviewService.CheckedItem(
+                                row.getString("ref"),
+                                row.getInt("item_index"),
+                                row.getInt("checks"),
+                                row.getInt("regions")));
     }
 
     /** The database cannot join items with their ranges quickly, so they are matched here, one batch at a time. */

@@ -11,7 +11,6 @@ import com.jitrace.app.supply.link.SupplyShipmentRepository;
 import com.jitrace.app.sync.readmodel.MovementStepQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
@@ -45,7 +44,10 @@ public class PageRefreshQueries {
                 (SELECT MIN(due_at) FROM owner_message WHERE state = 'QUEUED'),
               (SELECT MAX(changed_at) FROM alert),
               (SELECT MAX(answered_at) FROM recall_answer),
-              (SELECT CONCAT_WS('.', SUM(checks), SUM(IF(place = '', 0, checks - guessed))) FROM check_day WHERE epoch_day = ?), ?, ?)""";
+              (SELECT CONCAT_WS('.', SUM(checks), SUM(IF(place = '', 0, checks - guessed))) FROM check_day WHERE epoch_day = ?),
+              (SELECT COUNT(*) FROM supply_shipment WHERE stage IN (?)),
+              (SELECT MAX(finished_at) FROM epcis_capture WHERE state = 'ENDED'),
+              (SELECT COUNT(*) FROM epcis_capture WHERE state IN ('NEW', 'PLANNED', 'STORED')))""";
 
     private static final String OF_OPERATORS = """
             SELECT CONCAT_WS('/',
@@ -66,7 +68,6 @@ public class PageRefreshQueries {
     private final Databases databases;
     private final CurrentUser user;
     private final Clock clock;
-    private final Instance<TableChangeQueries> tables;
     private final VisibleTransportQueries visibleTransportQueries;
     private final Session session;
     private final MovementStepQueries movementStepQueries;
@@ -76,11 +77,9 @@ public class PageRefreshQueries {
             Databases databases,
             CurrentUser user,
             Clock clock,
-            Instance<TableChangeQueries> tables,
             VisibleTransportQueries visibleTransportQueries,
             Session session,
             MovementStepQueries movementStepQueries) {
-        this.tables = tables;
         this.visibleTransportQueries = visibleTransportQueries;
         this.databases = databases;
         this.user = user;
@@ -99,12 +98,9 @@ public class PageRefreshQueries {
                                         OWN,
                                         ReadModelQueries.changeMarks(),
                                         Duration.ofMillis(clock.millis()).toDays(),
-                                        SupplyShipmentRepository.OPEN_COUNT,
-                                        Sql.joined(
-                                                ", ",
-                                                tables.stream()
-                                                        .map(TableChangeQueries::stamp)
-                                                        .toList()))
+                                        SupplyShipmentRepository.OPEN_STAGES.stream()
+                                                .map(Enum::name)
+                                                .toList())
                                 .texts(session))
                 .getFirst();
         return who.has(Role.OPERATOR)
@@ -115,7 +111,7 @@ public class PageRefreshQueries {
                 : own;
     }
 
-    /** The same for a page that shows this transport, which is stored in its brand's database; the id may be "". */
+    /** Returns the stamp for a page that also shows this transport, which is stored in its brand's database. The id may be "". */
     public String stampWith(String transport) {
         return stamp() + visibleTransportQueries.stamp(transport);
     }

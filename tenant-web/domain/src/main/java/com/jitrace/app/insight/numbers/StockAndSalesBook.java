@@ -23,23 +23,15 @@ public class StockAndSalesBook {
         DIVERSION
     }
 
-    private final FlowMeasureQueries flowMeasureQueries;
-    private final StockMeasureQueries stockMeasureQueries;
+    private final GoodsMeasureQueries goodsMeasureQueries;
     private final CheckMeasureQueries checkMeasureQueries;
-    private final DiversionMeasureQueries diversionMeasureQueries;
     private final QueryCache cache;
 
     @Inject
     StockAndSalesBook(
-            FlowMeasureQueries flowMeasureQueries,
-            StockMeasureQueries stockMeasureQueries,
-            CheckMeasureQueries checkMeasureQueries,
-            DiversionMeasureQueries diversionMeasureQueries,
-            QueryCache cache) {
-        this.flowMeasureQueries = flowMeasureQueries;
-        this.stockMeasureQueries = stockMeasureQueries;
+            GoodsMeasureQueries goodsMeasureQueries, CheckMeasureQueries checkMeasureQueries, QueryCache cache) {
+        this.goodsMeasureQueries = goodsMeasureQueries;
         this.checkMeasureQueries = checkMeasureQueries;
-        this.diversionMeasureQueries = diversionMeasureQueries;
         this.cache = cache;
     }
 
@@ -57,10 +49,10 @@ public class StockAndSalesBook {
 
     private Map<String, Measures> read(BookSelection selection, Part part) {
         return switch (part) {
-            case TRADE -> flowMeasureQueries.read(selection);
-            case STOCK -> stockMeasureQueries.read(selection);
+            case TRADE -> goodsMeasureQueries.trade(selection);
+            case STOCK -> goodsMeasureQueries.stock(selection);
             case CHECKS -> checkMeasureQueries.read(selection);
-            case DIVERSION -> diversionMeasureQueries.read(selection);
+            case DIVERSION -> goodsMeasureQueries.diversions(selection);
         };
     }
 }

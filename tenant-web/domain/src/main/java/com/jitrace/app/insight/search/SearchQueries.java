@@ -8,6 +8,7 @@ import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
+import com.jitrace.app.insight.stock.ProductSearchQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -44,6 +45,7 @@ public class SearchQueries {
     private final CurrentUser user;
     private final Session session;
     private final GoodsSumQueries goodsSumQueries;
+    private final ProductSearchQueries productSearchQueries;
 
     @Inject
     SearchQueries(
@@ -53,7 +55,8 @@ public class SearchQueries {
             GoodsNameQueries goodsNameQueries,
             CurrentUser user,
             Session session,
-            GoodsSumQueries goodsSumQueries) {
+            GoodsSumQueries goodsSumQueries,
+            ProductSearchQueries productSearchQueries) {
         this.databases = databases;
         this.codes = codes;
         this.readModelQueries = readModelQueries;
@@ -61,6 +64,7 @@ public class SearchQueries {
         this.user = user;
         this.session = session;
         this.goodsSumQueries = goodsSumQueries;
+        this.productSearchQueries = productSearchQueries;
     }
 
     public List<SearchMatch> find(String typed) {
@@ -238,18 +242,17 @@ public class SearchQueries {
 
     /** A brand finds its own products, a partner those that it has or had. */
     private List<SearchMatch> products(String text) {
-        List<SearchMatch> own = rows(
-                SearchMatch.Kind.PRODUCT,
-                Sql.of(
-                        "SELECT id, name, gtin AS detail, FALSE AS is_exact FROM product p WHERE ? ORDER BY name",
-                        GoodsNameQueries.named(text)));
+        List<SearchMatch> own = read(() -> productSearchQueries.firstProducts(text, HITS_OF_A_KIND_MAX)).stream()
+                .map(product ->
+                        new SearchMatch(SearchMatch.Kind.PRODUCT, product.id(), product.name(), product.gtin(), false))
+                .toList();
         if (!own.isEmpty()) {
             return own;
         }
         Sql query = Sql.of(
-                "SELECT DISTINCT ref FROM ? WHERE ?",
-                goodsNameQueries.followedGoods(),
-                goodsNameQueries.batches(text, ""));
+                "SELECT DISTINCT ref FROM (?) h WHERE ref IN (?)",
+                GoodsSumQueries.followedBy(goodsNameQueries.ownParties()),
+                goodsNameQueries.named(text, "").batches());
         List<String> refs = read(() -> query.texts(session));
         return goodsNameQueries.products(refs).values().stream()
                 .distinct()

@@ -1,6 +1,5 @@
 package com.jitrace.app.insight.stock;
 
-import com.jitrace.app.goods.arrival.DeliveryStateQueries;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -13,6 +12,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.PagedRows;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.DeliveryStateQueries;
 import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.sync.readmodel.GoodsSumQueries;
 import com.jitrace.app.sync.readmodel.ItemQueries;
@@ -38,9 +38,16 @@ import org.hibernate.Session;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class GoodsListQueries {
 
+    private static final String KEY = "ref, custodian, addressee, place, status";
+    private static final String NEWEST_FIRST = ("since, " + KEY).replace(",", " DESC,") + " DESC";
+    private static final int FIRST_HOLDERS = 10;
+
+    /** @param namedProducts how many products the query names, each of which enlarges its key in the cache */
+    private record Total(long number, int namedProducts) {}
+
     /** Counting takes longer than reading a page, and paging or sorting does not change the result. A query may name each partner. */
-    private static final QueryCache.Query<Long> TOTAL = new QueryCache.Query<>(
-            total -> 100_000,
+    private static final QueryCache.Query<Total> TOTAL = new QueryCache.Query<>(
+            total -> 100_000 + 100 * total.namedProducts(),
             GoodsSumQueries.HOLDINGS_TABLE,
             "product",
             "code_batch",
@@ -88,15 +95,13 @@ public class GoodsListQueries {
 
         if (query.rowsMax() > ListQuery.PAGE_ROWS_MAX) {
             // an export's count and rows are those of one moment
-            SqlList all = goodsListSortQueries.sortable(query, condition);
+            SqlList all = sortable(query, condition);
             return databases.inTransaction(self, () -> all.read(session, query, rest -> rows(movable, rest)));
         }
         long total = total(filter, "COUNT(*)", condition);
-        Function<Sql, ListRows<GoodsRow>> among = some -> goodsListSortQueries
-                .sortable(query, some)
-                .read(total, query, rest -> databases.readOnly(self, () -> rows(movable, rest)));
-        return goodsListSortQueries
-                .beginning(query)
+        Function<Sql, ListRows<GoodsRow>> among = some ->
+                sortable(query, some).read(total, query, rest -> databases.readOnly(self, () -> rows(movable, rest)));
+        return beginning(query)
                 .map(first -> among.apply(Sql.of("? AND ?", condition, first)))
                 .filter(page -> page.rows().size() == Math.min(query.rowsMax(), total - page.offset()))
                 .orElseGet(() -> among.apply(condition));
@@ -104,29 +109,33 @@ public class GoodsListQueries {
 
     /** Incoming goods depend on further tables, and are found by an index. */
     private long total(GoodsFilter filter, String expression, Sql condition) {
-        Sql query = Sql.of("SELECT " + expression + " FROM ? WHERE ?", goodsNameQueries.followedGoods(), condition);
+        Sql query = Sql.of("SELECT " + expression + " FROM ? WHERE ?", followedGoods(), condition);
+        int namedProducts = filter.text().isEmpty()
+                ? 0
+                : goodsNameQueries
+                        .named(filter.text(), filter.product())
+                        .ownProducts()
+                        .size();
         return databases.readOnly(user.required().organisation(), () -> {
             cache.recheck();
             return filter.stage() == GoodsFilter.Stage.INCOMING
                     ? query.number(session)
-                    : cache.get(TOTAL, query.asKey(), () -> query.number(session));
+                    : cache.get(TOTAL, query.asKey(), () -> new Total(query.number(session), namedProducts))
+                            .number();
         });
     }
 
     /** The rows that have been at this stage longest; the others are not counted. */
     public List<GoodsRow> oldest(GoodsFilter filter, int rowsMax) {
-        Sql source = Sql.of(
-                "? WHERE ? ORDER BY since, " + GoodsListSortQueries.KEY + " LIMIT ?",
-                goodsNameQueries.followedGoods(),
-                condition(filter),
-                rowsMax);
+        Sql source =
+                Sql.of("? WHERE ? ORDER BY since, " + KEY + " LIMIT ?", followedGoods(), condition(filter), rowsMax);
         Sql movable = movable();
         return databases.inTransaction(user.required().organisation(), () -> rows(movable, source));
     }
 
     /** Newest first, for programs; it counts only the first rows. */
     public PagedRows<GoodsRow> page(GoodsFilter filter, int number) {
-        Sql source = Sql.of("? WHERE ?", goodsNameQueries.followedGoods(), condition(filter));
+        Sql source = Sql.of("? WHERE ?", followedGoods(), condition(filter));
         Sql movable = movable();
         return databases.inTransaction(
                 user.required().organisation(),
@@ -134,9 +143,7 @@ public class GoodsListQueries {
                         session,
                         source,
                         number,
-                        limit -> rows(
-                                movable,
-                                Sql.of("? ORDER BY " + GoodsListSortQueries.NEWEST_FIRST + " ?", source, limit))));
+                        limit -> rows(movable, Sql.of("? ORDER BY " + NEWEST_FIRST + " ?", source, limit))));
     }
 
     /** The number of items that fit. */
@@ -162,8 +169,8 @@ public class GoodsListQueries {
                         stage(filter, arrivals),
                         named(filter),
                         filter.place().isEmpty()
-                                ? at("")
-                                : at(
+                                ? Sql.of("TRUE")
+                                : SqlList.inPlace(
                                         filter.place(),
                                         databases.inTransaction(
                                                 user.required().organisation(),
@@ -179,13 +186,13 @@ public class GoodsListQueries {
 
     /** The text names a product, a batch, or the number of one of the organisation's own lots. */
     private Sql named(GoodsFilter filter) {
-        Sql batches = goodsNameQueries.batches(filter.text(), filter.product());
+        Sql batches = ofNamedGoods(filter.text(), filter.product());
         return filter.text().isEmpty()
                 ? batches
                 : Sql.of(
                         "(? OR ? AND ref IN (SELECT r.ref FROM (?) r JOIN production_lot l ON l.id = r.lot WHERE l.label = ?))",
                         batches,
-                        goodsNameQueries.batches("", filter.product()),
+                        ofNamedGoods("", filter.product()),
                         ItemQueries.rangesWithLot(),
                         filter.text());
     }
@@ -276,8 +283,7 @@ public class GoodsListQueries {
             Sql condition, Predicate<List<GoodsRow>> asShown, Predicate<String> wanted) {
         Sql movable = movable();
         return databases.inTransaction(user.required().organisation(), () -> {
-            List<GoodsRow> rows =
-                    rows(movable, Sql.of("? WHERE ? AND ?", goodsNameQueries.followedGoods(), condition, movable));
+            List<GoodsRow> rows = rows(movable, Sql.of("? WHERE ? AND ?", followedGoods(), condition, movable));
             if (!asShown.test(rows)) {
                 return Optional.empty();
             }
@@ -305,7 +311,7 @@ public class GoodsListQueries {
 
     private List<GoodsRow> rows(Sql movable, Sql source) {
         return Sql.of(
-                        "SELECT " + GoodsListSortQueries.KEY
+                        "SELECT " + KEY
                                 + ", items, opened, since, ? AS late, usual_millis, ? AS movable, ? AS delivered FROM ?",
                         arrivals().isLate(),
                         movable,
@@ -333,15 +339,68 @@ public class GoodsListQueries {
                 row.getString("status"));
     }
 
-    /** The condition for rows in this country or region; for all rows if it is "". */
-    public static Sql at(String place) {
-        return at(place, Sql.of("place"));
+    /** The followed goods that meet the condition, with the orders that a query can ask for. */
+    private SqlList sortable(ListQuery query, Sql condition) {
+        return new SqlList(KEY, Sql.of("? WHERE ?", followedGoods(), condition), NEWEST_FIRST)
+                .sortable("items", "items")
+                .sortable("since", "since")
+                .sortable("batch", "ref")
+                .sortable(
+                        "product",
+                        Sql.of("(SELECT LEFT(name, 60) FROM product WHERE id = product_id)"),
+                        Sql.of("product_id"),
+                        Sql.of(
+                                "FIELD(ref, ?)",
+                                query.sort().equals("product")
+                                        ? goodsListSortQueries.batchesOfOthersByName()
+                                        : List.of()))
+                .sortable(
+                        "holder",
+                        Sql.of(
+                                "FIELD(CAST(custodian AS BINARY), ?)",
+                                query.sort().equals("holder") ? goodsListSortQueries.holdersByName() : List.of()));
     }
 
-    /** The same for rows whose place is this expression. */
-    public static Sql at(String place, Sql ofRow) {
-        return place.isEmpty()
-                ? Sql.of("TRUE")
-                : Sql.of(place.length() == 2 ? "LEFT(?, 2) = ?" : "? = ?", ofRow, Sql.ascii(place));
+    /** No index has an order by names, so this selects the rows with which it begins. If they fill a page, the others need no sorting. */
+    private Optional<Sql> beginning(ListQuery query) {
+        return switch (query.sort()) {
+            case "product" -> Optional.of(ofFirstProducts(query.descending()));
+            case "holder" ->
+                Optional.of(goodsListSortQueries.holdersByName())
+                        .filter(all -> all.size() > FIRST_HOLDERS)
+                        .map(all -> ofFirstHolders(all, query.descending()));
+            default -> Optional.empty();
+        };
+    }
+
+    /** The goods of other brands come before the organisation's own. */
+    private Sql ofFirstProducts(boolean descending) {
+        return Sql.of(
+                descending ? "product_id IN (?)" : "product_id IN ('', ?)",
+                goodsListSortQueries.firstProducts(descending));
+    }
+
+    /** Holders without a known name come before the others. */
+    private static Sql ofFirstHolders(List<String> all, boolean descending) {
+        return descending
+                ? Sql.of("custodian IN (?)", all.reversed().subList(0, FIRST_HOLDERS))
+                : Sql.of("custodian NOT IN (?)", all.subList(FIRST_HOLDERS, all.size()));
+    }
+
+    private Sql followedGoods() {
+        return Sql.of("(?) h", GoodsSumQueries.followedBy(goodsNameQueries.ownParties()));
+    }
+
+    private Sql ofNamedGoods(String text, String product) {
+        if (text.isEmpty() && product.isEmpty()) {
+            return Sql.of("TRUE");
+        }
+        GoodsNameQueries.NamedGoods named = goodsNameQueries.named(text, product);
+        return named.ownProducts().isEmpty()
+                ? Sql.of("ref IN (?)", named.batches())
+                : Sql.of(
+                        "(ref IN (SELECT b.ref FROM code_batch b WHERE b.product_id IN (?)) OR ref IN (?))",
+                        named.ownProducts(),
+                        named.batches());
     }
 }

@@ -1,9 +1,7 @@
 package com.jitrace.app.insight.stock;
 
-import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.organisation.listing.WordSearch;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import com.jitrace.app.organisation.partner.PartnerLookup;
@@ -14,7 +12,6 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.GoodsSumQueries;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import java.util.Collection;
@@ -34,26 +31,26 @@ public class GoodsNameQueries {
     private static final QueryCache.Query<Map<String, BatchProduct>> OWN_PRODUCTS =
             new QueryCache.Query<>(all -> 300 * all.size(), "product");
 
-    /** More take longer to send and parse than to find again. */
+    /** More batches than this take longer to send and parse than to find by their products. */
     private static final int NAMED_BATCHES_MAX = 200;
 
-    /** Beside other words, a shorter number is a size or a model, which most GTINs would contain by chance. */
-    private static final int GTIN_WORD_DIGITS_MIN = 5;
+    /** A search names these batches, and all batches of these products. */
+    public record NamedGoods(List<String> ownProducts, List<String> batches) {}
 
-    /** The product of a batch. */
     public record BatchProduct(OrganisationId brand, String id, String name, String unit) {}
 
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
     private final PartnerLookup partnerLookup;
     private final CurrentUser user;
-    private final Map<List<String>, Sql> batches = new HashMap<>();
+    private final Map<List<String>, NamedGoods> named = new HashMap<>();
     private @Nullable List<Party> own;
     private @Nullable Map<String, String> names;
     private @Nullable Map<String, String> others;
     private @Nullable PartnerDirectory directory;
     private final QueryCache cache;
     private final Session session;
+    private final ProductSearchQueries productSearchQueries;
 
     @Inject
     GoodsNameQueries(
@@ -62,13 +59,15 @@ public class GoodsNameQueries {
             PartnerLookup partnerLookup,
             CurrentUser user,
             QueryCache cache,
-            Session session) {
+            Session session,
+            ProductSearchQueries productSearchQueries) {
         this.cache = cache;
         this.databases = databases;
         this.organisationDirectory = organisationDirectory;
         this.partnerLookup = partnerLookup;
         this.user = user;
         this.session = session;
+        this.productSearchQueries = productSearchQueries;
     }
 
     private List<Party> own() {
@@ -94,7 +93,7 @@ public class GoodsNameQueries {
         return names;
     }
 
-    /** One of those, without going through all. */
+    /** Returns the name of one of the {@link #parties}, without going through all. */
     public Optional<String> party(String id) {
         return Optional.ofNullable(others().get(id))
                 .or(() -> directory().find(id).map(PartnerDirectoryEntry::name));
@@ -173,75 +172,35 @@ public class GoodsNameQueries {
     }
 
     /**
-     * The condition for rows of this organisation's sums whose batch is the text, or whose product is {@linkplain #named named} by it.
+     * Finds the goods whose batch is the text, or whose product it names. Call it outside transactions.
      *
      * @param product id of the only product that counts, or ""
      */
-    public Sql batches(String text, String product) {
-        if (text.isEmpty() && product.isEmpty()) {
-            return Sql.of("TRUE");
-        }
-        Sql query = Sql.of("SELECT b.ref FROM ?", orders(text, product));
-        return batches.computeIfAbsent(List.of(text, product), asked -> among(query));
+    public NamedGoods named(String text, String product) {
+        return named.computeIfAbsent(List.of(text, product), asked -> find(text, product));
     }
 
-    /** The batches of a product of one of the brands for which it works. */
+    private NamedGoods find(String text, String product) {
+        List<String> batches = batchesOfOtherBrands(text, product);
+        return databases.readOnly(user.required().organisation(), () -> {
+            List<String> own = productSearchQueries.batches(text, product, NAMED_BATCHES_MAX);
+            return new NamedGoods(
+                    own.size() < NAMED_BATCHES_MAX ? List.of() : productSearchQueries.productIds(text, product),
+                    Stream.concat(own.stream(), batches.stream()).toList());
+        });
+    }
+
+    /** Returns the batches of a product of one of the brands for which the organisation works. */
     public List<String> batchesOfOtherBrands(String product) {
-        return inOtherBrands(Sql.of("SELECT b.ref FROM ?", orders("", product)));
+        return batchesOfOtherBrands("", product);
     }
 
-    private List<String> inOtherBrands(Sql refs) {
+    private List<String> batchesOfOtherBrands(String text, String product) {
         return own().stream()
                 .filter(party -> !party.tenant().equals(user.required().organisation()))
-                .flatMap(party -> databases.readOnly(party.tenant(), () -> refs.texts(session)).stream())
+                .flatMap(party -> databases
+                        .readOnly(party.tenant(), () -> productSearchQueries.batches(text, product, Integer.MAX_VALUE))
+                        .stream())
                 .toList();
-    }
-
-    private Sql among(Sql refs) {
-        OrganisationId self = user.required().organisation();
-        List<String> own = databases.readOnly(
-                self, () -> Sql.of("? LIMIT ?", refs, NAMED_BATCHES_MAX).texts(session));
-        List<String> others = inOtherBrands(refs);
-        return own.size() < NAMED_BATCHES_MAX
-                ? Sql.of(
-                        "ref IN (?)",
-                        Stream.concat(own.stream(), others.stream()).toList())
-                : Sql.of("(ref IN (?) OR ref IN (?))", refs, others);
-    }
-
-    /** The orders {@code b} with their products {@code p} that fit. */
-    static Sql orders(String text, String product) {
-        return Sql.of(
-                "code_batch b JOIN product p ON p.id = b.product_id WHERE ?",
-                Sql.of("TRUE")
-                        .andIf(!text.isEmpty(), "? OR b.ref = ?", named(text), Sql.ascii(text))
-                        .andIf(!product.isEmpty(), "p.id = ?", Sql.ascii(product)));
-    }
-
-    /** The condition for products {@code p} with each word of this text in name, SKU or GTIN, or with the GTIN of this scan. */
-    public static Sql named(String text) {
-        WordSearch words = WordSearch.of(text);
-        return Sql.of(
-                "(? OR p.gtin = ?)",
-                words.each(word -> hasWord(word, words.words().size() == 1)),
-                ScannedLabelText.ofProduct(text).gtin());
-    }
-
-    /** Beside other words, digits must begin a number: "tea 50" is not "Tea 250 g". */
-    private static Sql hasWord(String word, boolean alone) {
-        return Sql.of(
-                "? OR ? AND p.gtin LIKE ?",
-                Sql.of("(p.name LIKE ? OR p.sku LIKE ?)", Sql.containing(word), Sql.containing(word))
-                        .andIf(
-                                !alone && word.matches("[0-9]+"),
-                                "CONCAT(' ', p.name, ' ', p.sku) REGEXP ?",
-                                "[^0-9]" + word),
-                alone || word.length() >= GTIN_WORD_DIGITS_MIN,
-                Sql.containing(Sql.ascii(word)));
-    }
-
-    /** The groups of goods that it follows, as the table {@code h} with the columns of {@link GoodsSumQueries#followedBy}. */
-    public Sql followedGoods() {
-        return Sql.of("(?) h", GoodsSumQueries.followedBy(ownParties()));
     }
 }

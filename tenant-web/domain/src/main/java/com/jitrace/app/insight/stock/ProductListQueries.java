@@ -7,7 +7,6 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
@@ -50,6 +49,7 @@ public class ProductListQueries {
     private final Session session;
     private final GoodsSumQueries goodsSumQueries;
     private final BatchLotAndProductQueries batchLotAndProductQueries;
+    private final ProductSearchQueries productSearchQueries;
 
     @Inject
     ProductListQueries(
@@ -58,47 +58,21 @@ public class ProductListQueries {
             Clock clock,
             Session session,
             GoodsSumQueries goodsSumQueries,
-            BatchLotAndProductQueries batchLotAndProductQueries) {
+            BatchLotAndProductQueries batchLotAndProductQueries,
+            ProductSearchQueries productSearchQueries) {
         this.databases = databases;
         this.user = user;
         this.clock = clock;
         this.session = session;
         this.goodsSumQueries = goodsSumQueries;
         this.batchLotAndProductQueries = batchLotAndProductQueries;
+        this.productSearchQueries = productSearchQueries;
     }
 
     /** The text is a part of a name, GTIN or SKU. */
     public ListRows<ProductRow> products(ListQuery query) {
-        String text = query.text();
-        Sql source = Sql.of(
-                "product p ? WHERE ?",
-                sortedSums(query.sort()),
-                Sql.of("p.withdrawn = 0").andIf(!text.isEmpty(), "?", GoodsNameQueries.named(text)));
-
-        SqlList list = new SqlList("p.id", source, "p.name, p.id")
-                .sortable("product", "p.name")
-                .sortable("gtin", "p.gtin")
-                .sortable("sku", "p.sku")
-                .sortable("count", "s.total")
-                .sortable("inMarket", "s.total")
-                .sortable("checks", "s.total");
-        return read(() -> list.keys(session, query)).load(ids -> read(() -> rows(ids)));
-    }
-
-    /** Joins {@code s.total} if the list is sorted by a sum. One pass over a table is faster than a look-up for each product. */
-    private Sql sortedSums(String column) {
-        String join = "LEFT JOIN (?) s ON s.product_id = p.id";
-        return switch (column) {
-            case "count" -> Sql.of(join, GoodsSumQueries.totalsOfProducts(GoodsSumQueries.Counted.ALL));
-            case "inMarket" -> Sql.of(join, GoodsSumQueries.totalsOfProducts(GoodsSumQueries.Counted.IN_MARKET));
-            case "checks" ->
-                Sql.of(
-                        join,
-                        Sql.of(
-                                "SELECT product_id, SUM(checks) AS total FROM check_day USE INDEX (PRIMARY) WHERE epoch_day > ? GROUP BY product_id",
-                                lastUncountedDay()));
-            default -> Sql.of("");
-        };
+        return read(() -> productSearchQueries.pageOfProducts(query, lastUncountedDay()))
+                .load(ids -> read(() -> rows(ids)));
     }
 
     private long lastUncountedDay() {
@@ -141,12 +115,8 @@ public class ProductListQueries {
     /** The orders of a product, or of all for ""; newest first. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public ListRows<CodeBatch> orders(String product, ListQuery query) {
-        SqlList list = new SqlList("b.ref", GoodsNameQueries.orders(query.text(), product), "b.ordered_at DESC, b.ref")
-                .sortable("product", "p.name")
-                .sortable("batch", "b.ref")
-                .sortable("when", "b.ordered_at")
-                .sortable("count", "b.count");
-        return read(() -> list.keys(session, query))
+
+        return read(() -> productSearchQueries.pageOfOrders(product, query))
                 .load(ids -> read(() -> session.findMultiple(CodeBatch.class, ids)));
     }
 

@@ -5,7 +5,6 @@ import com.jitrace.app.organisation.tenancy.WebNode;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.Map;
-import java.util.Set;
 import org.hibernate.Session;
 
 /** The web nodes' heartbeats, in the open control database. */
@@ -16,13 +15,6 @@ public class HeartbeatRepository {
     @Inject
     HeartbeatRepository(Session session) {
         this.session = session;
-    }
-
-    /**
-     * The SQL for when a row with the column {@code lease_holder} is due: at once if that node is silent, and otherwise at the given time.
-     */
-    public static Sql dueAt(String usualTime, Set<String> silentNodes) {
-        return Sql.of("IF(lease_holder IN (?), 0, " + usualTime + ")", silentNodes);
     }
 
     void beat(WebNode node, long now) {

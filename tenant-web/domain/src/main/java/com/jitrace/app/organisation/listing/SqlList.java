@@ -87,4 +87,11 @@ public final class SqlList {
                                                 Sql.containing(text)))
                                         .toList()));
     }
+
+    /** Returns the condition that a row's place is in this country or region, or in any for "". */
+    public static Sql inPlace(String place, Sql placeOfRow) {
+        return place.isEmpty()
+                ? Sql.of("TRUE")
+                : Sql.of(place.length() == 2 ? "LEFT(?, 2) = ?" : "? = ?", placeOfRow, Sql.ascii(place));
+    }
 }

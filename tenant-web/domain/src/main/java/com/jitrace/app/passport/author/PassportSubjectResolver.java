@@ -8,8 +8,8 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.subject.PassportSubjectFinder;
 import com.jitrace.app.passport.subject.ProductIdentifier;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -126,7 +126,7 @@ class PassportSubjectResolver {
                         .filter(item -> author.isBrand()
                                 || readModelQueries.concerns(
                                         item.ref(),
-                                        new ItemStateRun.Span(item.itemIndex(), item.itemIndex()),
+                                        new IndexSpan(item.itemIndex(), item.itemIndex()),
                                         author.publisher().partner()))
                         .toList());
         return Stream.concat(recorded.stream(), described.stream())

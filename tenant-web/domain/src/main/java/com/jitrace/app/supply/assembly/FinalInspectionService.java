@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -89,7 +89,7 @@ public class FinalInspectionService {
             return Optional.of("assembly.item-not-here");
         }
         MovementRefusalReason obstacle = unfinishedAssemblyFinder
-                .among(AuthorisableAct.SELL, item.ref(), new ItemStateRun.Span(item.index(), item.index()))
+                .among(AuthorisableAct.SELL, item.ref(), new IndexSpan(item.index(), item.index()))
                 .get(item.index());
         if (obstacle == null) {
             return Optional.of("assembly.check-needless");

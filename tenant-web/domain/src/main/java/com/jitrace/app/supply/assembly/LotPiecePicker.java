@@ -19,6 +19,7 @@ import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.AssembleStatement;
 import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -189,8 +190,7 @@ class LotPiecePicker {
     /** Takes the first of these pieces that are free, which they then no longer are. */
     private static List<ItemReference> take(ItemSet pieces, int count, Function<String, BitSet> free) {
         List<ItemReference> taken = pieces.stretches().stream()
-                .flatMap(some -> IntStream.rangeClosed(
-                                some.span().first(), some.span().last())
+                .flatMap(some -> IntStream.rangeClosed(some.first(), some.last())
                         .filter(free.apply(some.ref())::get)
                         .mapToObj(index -> new ItemReference(some.ref(), index)))
                 .limit(count)
@@ -207,8 +207,7 @@ class LotPiecePicker {
             return new Source(
                     records.getFirst().productId(),
                     ItemSet.of(records.stream()
-                            .map(record -> new ItemSet.Stretch(
-                                    record.ref(), new ItemStateRun.Span(record.first(), record.last())))
+                            .map(record -> new ItemNumberRange(record.ref(), record.first(), record.last()))
                             .toList()),
                     records.stream()
                                             .map(record -> record.authorParty() + record.productId())
@@ -224,7 +223,7 @@ class LotPiecePicker {
                         .map(unitRepository::contents)
                         .orElse(List.of())
                         .stream()
-                        .map(row -> new ItemSet.Stretch(row.ref(), row.run().span()))
+                        .map(row -> ItemNumberRange.of(row.ref(), row.run().span()))
                         .toList());
         List<String> products =
                 box.refs().stream().map(this::product).distinct().toList();
@@ -236,12 +235,7 @@ class LotPiecePicker {
         BlockedPartFinder blocked = blockedPartsFactory.create(readModelQueries);
         return lot.pieces().stretches().stream()
                 .anyMatch(some -> ItemStateRun.within(
-                                readModelQueries.runs(
-                                        some.ref(),
-                                        some.span().first(),
-                                        some.span().last()),
-                                some.span().first(),
-                                some.span().last())
+                                readModelQueries.runs(some.ref(), some.first(), some.last()), some.first(), some.last())
                         .stream()
                         .anyMatch(run ->
                                 !blocked.either(lot.product(), some.ref(), run).isEmpty()));

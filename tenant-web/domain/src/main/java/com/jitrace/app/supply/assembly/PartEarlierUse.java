@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.recording.AssemblyItemAndPartsState;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
+import com.jitrace.app.text.IndexSpan;
 import java.util.BitSet;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -21,8 +21,8 @@ record PartEarlierUse(PartQueries partQueries, AssemblyItemAndPartsState bench) 
                     IntSummaryStatistics indexes = parts.stream()
                             .mapToInt(AssemblyItemAndPartsState.Piece::index)
                             .summaryStatistics();
-                    BitSet used = partQueries.used(
-                            parts.getFirst().ref(), new ItemStateRun.Span(indexes.getMin(), indexes.getMax()));
+                    BitSet used =
+                            partQueries.used(parts.getFirst().ref(), new IndexSpan(indexes.getMin(), indexes.getMax()));
                     return parts.stream()
                             .filter(part -> used.get(part.index()))
                             .map(AssemblyItemAndPartsState.Piece::code);

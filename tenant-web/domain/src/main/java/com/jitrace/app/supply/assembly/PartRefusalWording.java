@@ -7,6 +7,7 @@ import com.jitrace.app.supply.hold.BlockedPartFinder;
 import com.jitrace.app.supply.hold.PartUsabilityCheck;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
@@ -33,7 +34,7 @@ record PartRefusalWording(BlockedPartFinder blocked, long now, String region) {
                     PartUsabilityCheck obstacles = blocked.obstacles(
                             parts.getFirst().productId(),
                             ref,
-                            new ItemStateRun.Span(indexes.getMin(), indexes.getMax()),
+                            new IndexSpan(indexes.getMin(), indexes.getMax()),
                             now,
                             region);
                     parts.forEach(part -> refusals.addAll(of(

@@ -10,6 +10,7 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.AssembleStatement;
 import com.jitrace.chain.entry.AssemblyStatement;
 import com.jitrace.chain.entry.BatchItems;
@@ -53,11 +54,7 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
             long now) {
         ItemState spare = readModelQueries.state(newPart.ref(), newPart.index());
         if (partQueries
-                .inside(
-                        oldPart.ref(),
-                        new ItemStateRun.Span(oldPart.index(), oldPart.index()),
-                        item.ref(),
-                        item.index())
+                .inside(oldPart.ref(), new IndexSpan(oldPart.index(), oldPart.index()), item.ref(), item.index())
                 .isEmpty()) {
             return refusal(oldPart, "repair.not-inside");
         } else if (!spare.status().equals(ItemState.RELEASED)
@@ -111,7 +108,7 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
                             .batch(use.ref())
                             .map(CertifiedBatch::productId)
                             .orElse("");
-                    ItemStateRun.Span span = use.parts();
+                    IndexSpan span = use.parts();
                     return ItemStateRun.within(
                                     readModelQueries.runs(use.ref(), span.first(), span.last()),
                                     span.first(),

@@ -10,9 +10,9 @@ import com.jitrace.app.supply.part.PartMakerQueries;
 import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.InstalledPartQueries;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartOriginQueries;
 import com.jitrace.app.sync.readmodel.PartQueries;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -131,7 +131,7 @@ public class PublicPartQueries {
                 .map(BillOfMaterialView.Line::part)
                 .collect(Collectors.toSet());
         Map<String, List<PartQueries.CodedContent>> byPart =
-                partQueries.codedContents(ref, new ItemStateRun.Span(index, index)).stream()
+                partQueries.codedContents(ref, new IndexSpan(index, index)).stream()
                         .collect(Collectors.groupingBy(some -> batchLotAndProductQueries
                                 .findBatch(some.ref())
                                 .map(CertifiedBatch::productId)

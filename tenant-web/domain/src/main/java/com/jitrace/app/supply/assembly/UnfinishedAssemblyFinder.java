@@ -7,8 +7,8 @@ import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.InstalledPartQueries;
 import com.jitrace.app.sync.readmodel.InstalledPartQueries.ProductInside;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -53,7 +53,7 @@ public class UnfinishedAssemblyFinder implements UnfinishedGoods {
     }
 
     @Override
-    public Map<Integer, MovementRefusalReason> among(AuthorisableAct act, String ref, ItemStateRun.Span items) {
+    public Map<Integer, MovementRefusalReason> among(AuthorisableAct act, String ref, IndexSpan items) {
         String product =
                 readModelQueries.batch(ref).map(CertifiedBatch::productId).orElse("");
         List<BillVersion> bills = versions(product);
@@ -70,7 +70,7 @@ public class UnfinishedAssemblyFinder implements UnfinishedGoods {
         return found;
     }
 
-    private List<Integer> incomplete(List<BillVersion> bills, String ref, ItemStateRun.Span items) {
+    private List<Integer> incomplete(List<BillVersion> bills, String ref, IndexSpan items) {
         return installedPartQueries.productsInside(ref, items).stream()
                 .collect(Collectors.groupingBy(ProductInside::item))
                 .entrySet()
@@ -89,7 +89,7 @@ public class UnfinishedAssemblyFinder implements UnfinishedGoods {
                                 || pieces.getOrDefault(line.part(), 0L) >= line.least());
     }
 
-    private Map<Integer, MovementRefusalReason> ofMadeItems(String ref, ItemStateRun.Span items) {
+    private Map<Integer, MovementRefusalReason> ofMadeItems(String ref, IndexSpan items) {
         List<AssemblyStepRepository.Made> made = assemblyStepRepository.madeItems(ref, items.first(), items.last());
         BitSet blocked = made.isEmpty()
                 ? new BitSet()

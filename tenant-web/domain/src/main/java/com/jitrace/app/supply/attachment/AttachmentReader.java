@@ -7,8 +7,8 @@ import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.text.BilingualText;
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -67,14 +67,14 @@ public class AttachmentReader {
     }
 
     /** Those that count for any of these items, newest first. */
-    public List<AttachmentRow> ofItems(String ref, ItemStateRun.Span items) {
+    public List<AttachmentRow> ofItems(String ref, IndexSpan items) {
         return scope(ref)
                 .map(scope -> databases.readOnly(scope.brand(), () -> rows(scope, visible(scope, ref, items))))
                 .orElse(List.of());
     }
 
     /** Another party's item does not tell a partner its lot or heat. */
-    private List<FileAttachment> visible(AttachmentTargetBrand scope, String ref, ItemStateRun.Span items) {
+    private List<FileAttachment> visible(AttachmentTargetBrand scope, String ref, IndexSpan items) {
         if (!scope.isOwn()
                 && attachmentSubjectReader
                         .madeBy(scope.party().id(), ref, List.of(items))
@@ -97,13 +97,13 @@ public class AttachmentReader {
     public List<ItemFile> held(String ref, int index, List<StoredPartRecord> records) {
         return scope(ref)
                 .filter(AttachmentTargetBrand::isOwn)
-                .map(scope -> databases.readOnly(
-                        scope.brand(), () -> held(scope, ref, new ItemStateRun.Span(index, index), records)))
+                .map(scope ->
+                        databases.readOnly(scope.brand(), () -> held(scope, ref, new IndexSpan(index, index), records)))
                 .orElse(List.of());
     }
 
     private List<ItemFile> held(
-            AttachmentTargetBrand scope, String ref, ItemStateRun.Span item, List<StoredPartRecord> records) {
+            AttachmentTargetBrand scope, String ref, IndexSpan item, List<StoredPartRecord> records) {
         return Stream.concat(
                         itemAttachedFileReader.certified(records).stream()
                                 .map(record -> new ItemFile(BilingualText.of("part.conformity"), record.certificate())),

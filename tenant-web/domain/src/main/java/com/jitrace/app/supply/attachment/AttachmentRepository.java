@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
@@ -73,7 +73,7 @@ class AttachmentRepository {
     }
 
     /** Like all that do not say otherwise: without the withdrawn ones. */
-    List<FileAttachment> ofItems(String ref, ItemStateRun.Span items) {
+    List<FileAttachment> ofItems(String ref, IndexSpan items) {
         return select(Sql.of(
                 "attachment WHERE ref = ? AND first_index <= ? AND last_index >= ? AND withdrawn_at = 0",
                 ref,

@@ -2,6 +2,7 @@ package com.jitrace.app.supply.attachment;
 
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.supply.part.StoredPartRecord;
+import com.jitrace.app.text.ItemNumberRange;
 import java.util.Locale;
 
 /** What a file belongs to. */
@@ -14,12 +15,16 @@ public sealed interface AttachmentSubject {
     record Items(String ref, int first, int last) implements AttachmentSubject {
         @Override
         public boolean overlaps(AttachmentSubject other) {
-            return other instanceof Items items && ref.equals(items.ref) && first <= items.last && items.first <= last;
+            return other instanceof Items items && range().overlaps(items.range());
+        }
+
+        private ItemNumberRange range() {
+            return new ItemNumberRange(ref, first, last);
         }
 
         /** Like {@code 7F3KQ/0-11}. */
         public String name() {
-            return ref + "/" + first + (last > first ? "-" + last : "");
+            return range().name();
         }
     }
 

@@ -5,9 +5,9 @@ import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.supply.part.PartMeasurementRecord;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ImportTable;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.AuthorisableAct;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -118,12 +118,12 @@ final class AttachmentSubjectFinder {
     }
 
     private BitSet madeByPartner(String ref) {
-        List<ItemStateRun.Span> named = items.values().stream()
+        List<IndexSpan> named = items.values().stream()
                 .filter(item -> item.ref().equals(ref))
                 .map(IssuedItem::index)
                 .distinct()
                 .sorted()
-                .map(index -> new ItemStateRun.Span(index, index))
+                .map(index -> new IndexSpan(index, index))
                 .toList();
         return attachmentSubjectReader.madeBy(scope.party().id(), ref, named);
     }

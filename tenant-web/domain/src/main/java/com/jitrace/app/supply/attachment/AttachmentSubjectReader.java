@@ -8,9 +8,9 @@ import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.supply.part.PartMakerQueries;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.JourneyGrouper;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -70,7 +70,7 @@ class AttachmentSubjectReader {
     }
 
     /** Those of these items that the party registered or released. */
-    BitSet madeBy(String party, String ref, List<ItemStateRun.Span> items) {
+    BitSet madeBy(String party, String ref, List<IndexSpan> items) {
         BitSet made = new BitSet();
         journeyGrouper.of(ref, items, Set.of()).stream()
                 .filter(journey -> journey.events().stream()
@@ -82,7 +82,7 @@ class AttachmentSubjectReader {
     }
 
     /** The ids of these items' lots. */
-    Set<String> lotsOf(String ref, ItemStateRun.Span items) {
+    Set<String> lotsOf(String ref, IndexSpan items) {
         return readModelQueries.runs(ref, items.first(), items.last()).stream()
                 .map(run -> run.state().lot())
                 .collect(Collectors.toSet());

@@ -5,7 +5,7 @@ import com.jitrace.app.goods.media.MediaFile;
 import com.jitrace.app.goods.media.MediaFileQueries;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredPartRecord;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.spi.packfile.PackFile;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -36,7 +36,7 @@ public class ItemAttachedFileReader implements AttachedFileFacts {
     }
 
     @Override
-    public OfItems of(PackFile rules, String ref, ItemStateRun.Span items) {
+    public OfItems of(PackFile rules, String ref, IndexSpan items) {
         List<StoredPartRecord> records = records(ref, items);
         Set<StoredPartRecord> certified = Set.copyOf(certified(records));
         return new ItemAttachedFiles(
@@ -44,8 +44,7 @@ public class ItemAttachedFileReader implements AttachedFileFacts {
     }
 
     /** Those on any of these items, their heats or these lots, newest first. */
-    List<FileAttachment> attachments(
-            String ref, ItemStateRun.Span items, List<StoredPartRecord> records, Set<String> lots) {
+    List<FileAttachment> attachments(String ref, IndexSpan items, List<StoredPartRecord> records, Set<String> lots) {
         ItemAttachedFiles all = new ItemAttachedFiles(
                 attachmentRepository, new AttachmentKinds(List.of()), ref, items, records, record -> false);
         return newestFirst(
@@ -56,7 +55,7 @@ public class ItemAttachedFileReader implements AttachedFileFacts {
     public List<FileAttachment> provable(String ref, int index, String lotId) {
 
         return newestFirst(Stream.concat(
-                        attachmentRepository.ofItems(ref, new ItemStateRun.Span(index, index)).stream(),
+                        attachmentRepository.ofItems(ref, new IndexSpan(index, index)).stream(),
                         attachmentRepository.ofLot(lotId).stream())
                 .filter(one -> !one.isPending()));
     }
@@ -85,7 +84,7 @@ public class ItemAttachedFileReader implements AttachedFileFacts {
                 .toList();
     }
 
-    List<StoredPartRecord> records(String ref, ItemStateRun.Span items) {
+    List<StoredPartRecord> records(String ref, IndexSpan items) {
         return partRepository.records(ref, items.first(), items.last()).stream()
                 .filter(record -> !partRepository.isRefused(record))
                 .toList();

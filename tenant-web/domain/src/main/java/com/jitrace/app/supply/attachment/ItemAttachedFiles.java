@@ -2,7 +2,7 @@ package com.jitrace.app.supply.attachment;
 
 import com.jitrace.app.goods.context.AttachedFileFacts;
 import com.jitrace.app.supply.part.StoredPartRecord;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ final class ItemAttachedFiles implements AttachedFileFacts.OfItems {
             AttachmentRepository repository,
             AttachmentKinds kinds,
             String ref,
-            ItemStateRun.Span items,
+            IndexSpan items,
             List<StoredPartRecord> records,
             Predicate<StoredPartRecord> isCertified) {
         this.repository = repository;
@@ -68,7 +68,7 @@ final class ItemAttachedFiles implements AttachedFileFacts.OfItems {
     }
 
     /** Those of any of these items, without their lots. */
-    List<FileAttachment> attachments(ItemStateRun.Span items) {
+    List<FileAttachment> attachments(IndexSpan items) {
         return Stream.concat(
                         at(items.first()).stream(),
                         attachedFrom.subMap(items.first(), items.last() + 1).values().stream()

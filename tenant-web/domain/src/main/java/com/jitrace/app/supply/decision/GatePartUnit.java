@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.decision;
 
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.Json;
@@ -29,7 +29,7 @@ public record GatePartUnit(String id, int parts, List<FaultyRange> troubles) imp
      * @param ref of their batch of codes
      * @param reasons at least one, in the order of {@link GateRefusalReason}
      */
-    public record FaultyRange(String ref, ItemStateRun.Span span, List<GateRefusalReason> reasons) {
+    public record FaultyRange(String ref, IndexSpan span, List<GateRefusalReason> reasons) {
         public FaultyRange {
             reasons = List.copyOf(reasons);
         }
@@ -79,7 +79,7 @@ public record GatePartUnit(String id, int parts, List<FaultyRange> troubles) imp
             CanonicalJson some = (CanonicalJson) one;
             troubles.add(new FaultyRange(
                     some.text("ref"),
-                    new ItemStateRun.Span((int) some.whole("first"), (int) some.whole("last")),
+                    new IndexSpan((int) some.whole("first"), (int) some.whole("last")),
                     Arrays.stream(some.text("reasons").split(" "))
                             .map(GateRefusalReason::valueOf)
                             .toList()));

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.decision;
 
 import com.jitrace.app.supply.gate.GatePartNumberCoverage;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -68,8 +68,7 @@ public record GateUnitDecision(GateDecision decision, List<GatePartUnit.FaultyRa
                     end,
                     new GatePartUnit.FaultyRange(
                             next.ref(),
-                            new ItemStateRun.Span(
-                                    before.span().first(), next.span().last()),
+                            new IndexSpan(before.span().first(), next.span().last()),
                             next.reasons()));
         } else {
             troubles.add(next);

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.decision;
 
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import java.util.List;
 
 /**
@@ -11,9 +11,9 @@ import java.util.List;
  */
 public record ScannedUnitFacts(String id, GateScanFacts.Whereabouts where, List<Stretch> parts) {
     /** Neighbouring parts of one batch of codes. */
-    public record Stretch(String ref, ItemStateRun.Span span, GateScanFacts facts) {
+    public record Stretch(String ref, IndexSpan span, GateScanFacts facts) {
         int count() {
-            return span.last() - span.first() + 1;
+            return span.count();
         }
     }
 

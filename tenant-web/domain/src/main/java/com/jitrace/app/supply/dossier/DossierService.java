@@ -12,8 +12,8 @@ import com.jitrace.app.supply.attachment.FileAttachment;
 import com.jitrace.app.supply.source.PartSourceReader;
 import com.jitrace.app.supply.trace.Trace;
 import com.jitrace.app.supply.trace.TraceNode;
-import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.supply.trace.TraceService;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -81,7 +81,7 @@ public class DossierService {
         if (trace.isEmpty()) {
             return new Unknown();
         }
-        List<TraceOrigin.Stretch> items = trace.get().nodes().stream()
+        List<ItemNumberRange> items = trace.get().nodes().stream()
                 .flatMap(node ->
                         node.content() instanceof TraceNode.Items some ? Stream.of(some.items()) : Stream.empty())
                 .distinct()
@@ -92,9 +92,7 @@ public class DossierService {
             return new NotMade("dossier.one-item");
         }
         SortedSet<Long> leaves = writer.leaves(who.organisation(), trace.get());
-        Optional<WaypointProofCollector.WayProof> way = waypointProofCollector.of(ItemSet.of(items.stream()
-                .map(some -> new ItemSet.Stretch(some.ref(), some.span()))
-                .toList()));
+        Optional<WaypointProofCollector.WayProof> way = waypointProofCollector.of(ItemSet.of(items));
         way.ifPresent(proof -> leaves.addAll(proof.leaves()));
         List<FileAttachment> attachments = items.stream()
                 .flatMap(some -> attachmentReader.ofItems(some.ref(), some.span()).stream())

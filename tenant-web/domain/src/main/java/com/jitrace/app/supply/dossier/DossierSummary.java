@@ -4,7 +4,7 @@ import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.source.PartSourceReader;
 import com.jitrace.app.supply.trace.Trace;
 import com.jitrace.app.supply.trace.TraceNode;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import java.util.stream.Collectors;
@@ -22,11 +22,10 @@ final class DossierSummary {
         StringBuilder summary = new StringBuilder();
         for (TraceNode node : trace.nodes()) {
             if (node.content() instanceof TraceNode.Items stop) {
-                int first = stop.items().span().first();
+                int first = stop.items().first();
                 for (PartSource part : sources.read(
                         stop.items().ref(),
-                        new ItemStateRun.Span(
-                                first, Math.min(stop.items().span().last(), first + PARTS_PER_STOP_MAX - 1)))) {
+                        new IndexSpan(first, Math.min(stop.items().last(), first + PARTS_PER_STOP_MAX - 1)))) {
                     String line = Stream.of(
                                     part.item(),
                                     stop.product(),

@@ -10,10 +10,10 @@ import com.jitrace.app.supply.attachment.FileAttachment;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.supply.trace.Trace;
-import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.document.StepValueCommitments;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.EntryProof;
@@ -77,7 +77,7 @@ class DossierWriter {
     /** Throws {@link com.jitrace.app.limit.NoFreeSlotException} when too many are written at the same time. */
     DossierService.Outcome write(
             SignedInUser who,
-            List<TraceOrigin.Stretch> items,
+            List<ItemNumberRange> items,
             SortedSet<Long> leaves,
             Map<String, byte[]> ways,
             List<FileAttachment> attachments,
@@ -90,7 +90,7 @@ class DossierWriter {
 
     private DossierService.Outcome pack(
             SignedInUser who,
-            List<TraceOrigin.Stretch> items,
+            List<ItemNumberRange> items,
             List<EntryProof> proofs,
             Map<String, byte[]> ways,
             List<FileAttachment> attachments,
@@ -122,8 +122,8 @@ class DossierWriter {
         if (documents.isEmpty() || documents.get().size() > DOCUMENTS_MAX) {
             return new DossierService.NotMade("dossier.too-large");
         }
-        TraceOrigin.Stretch item = items.get(0);
-        ItemStateRun.Span span = item.span();
+        ItemNumberRange item = items.get(0);
+        IndexSpan span = item.span();
         ItemDossier pack = new ItemDossier(
                 item.ref() + "/" + span.first(),
                 new ItemDossier.Genesis(
@@ -147,12 +147,10 @@ class DossierWriter {
     }
 
     /** The records to which the entries refer. Records that the chain refused or does not have yet are left out. */
-    private List<SaltedOpening> records(List<TraceOrigin.Stretch> items, SortedSet<String> named) {
+    private List<SaltedOpening> records(List<ItemNumberRange> items, SortedSet<String> named) {
 
         return items.stream()
-                .flatMap(some -> partRepository
-                        .records(some.ref(), some.span().first(), some.span().last())
-                        .stream())
+                .flatMap(some -> partRepository.records(some.ref(), some.first(), some.last()).stream())
                 .filter(record -> named.contains(record.commitment()))
                 .collect(Collectors.toMap(
                         StoredPartRecord::commitment, StoredPartRecord::opening, (a, b) -> a, java.util.TreeMap::new))

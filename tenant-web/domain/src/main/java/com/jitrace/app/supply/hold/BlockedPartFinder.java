@@ -10,6 +10,7 @@ import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.LocalDate;
@@ -55,7 +56,7 @@ public final class BlockedPartFinder {
      *
      * @param region where it is today, or "" for each item's last place
      */
-    public PartUsabilityCheck obstacles(String product, String ref, ItemStateRun.Span items, long now, String region) {
+    public PartUsabilityCheck obstacles(String product, String ref, IndexSpan items, long now, String region) {
         return new PartUsabilityCheck(
                 this,
                 new ItemsWithBlockedPartsFinder(partQueries, readModelQueries, this).inside(ref, items),
@@ -139,7 +140,7 @@ public final class BlockedPartFinder {
 
     private static void set(BitSet bits, ItemStateRun run, int first, int last) {
         run.span()
-                .and(new ItemStateRun.Span(first, last))
+                .and(new IndexSpan(first, last))
                 .ifPresent(both -> bits.set(both.first() - run.first(), both.last() - run.first() + 1));
     }
 

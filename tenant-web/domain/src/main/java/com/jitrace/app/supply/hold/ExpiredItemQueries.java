@@ -11,7 +11,8 @@ import com.jitrace.app.sync.readmodel.ItemRangeQueries;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.Instant;
@@ -82,14 +83,14 @@ class ExpiredItemQueries {
 
     /** The parts in stock, among some runs {@code r}, whose supplier's lot is expired on their day; by the lot's last day. */
     private Map<String, ItemSet> ofSuppliersLots(Sql runs, Function<ItemState, LocalDate> today) {
-        Map<String, List<ItemSet.Stretch>> expired = new HashMap<>();
+        Map<String, List<ItemNumberRange>> expired = new HashMap<>();
         for (ItemRun row : itemRunRepository.unmarkedWhere(Sql.of("? AND r.status = 'released'", runs))) {
             String product = codeBatchRepository.productOf(row.ref()).orElse("");
             supplierLotRepository.among(product, row.ref(), row.run().span()).stream()
                     .filter(lot -> lot.days().isExpiredOn(today.apply(row.run().state())))
                     .forEach(lot -> expired.computeIfAbsent(
                                     LotDates.text(lot.days().expires()), first -> new ArrayList<>())
-                            .add(new ItemSet.Stretch(
+                            .add(ItemNumberRange.of(
                                     row.ref(), lot.parts().and(row.run().span()).orElseThrow())));
         }
         Map<String, ItemSet> byDay = new TreeMap<>();
@@ -103,7 +104,7 @@ class ExpiredItemQueries {
                 refs,
                 last);
         return ItemSet.of(itemRunRepository.unmarkedWhere(condition).stream()
-                .map(row -> new ItemSet.Stretch(row.ref(), row.run().span()))
+                .map(row -> ItemNumberRange.of(row.ref(), row.run().span()))
                 .toList());
     }
 
@@ -125,10 +126,10 @@ class ExpiredItemQueries {
         }
         Map<String, Long> expired = new HashMap<>();
         itemRangeQueries.ofLots(lastDays.keySet(), range -> {
-            ItemStateRun.Span items = range.items();
+            IndexSpan items = range.items();
             if (TimeZones.day(now.toEpochMilli(), range.region())
                     .isAfter(lastDays.getOrDefault(range.lot(), LocalDate.MAX))) {
-                expired.merge(range.ref(), items.last() - items.first() + 1L, Long::sum);
+                expired.merge(range.ref(), (long) items.count(), Long::sum);
                 if (range.inStock()) {
                     stock.computeIfAbsent(range.ref(), first -> new BitSet()).set(items.first(), items.last() + 1);
                 }

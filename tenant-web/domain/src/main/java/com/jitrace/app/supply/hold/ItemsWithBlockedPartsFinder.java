@@ -7,6 +7,8 @@ import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.PartQueries.CodedContent;
 import com.jitrace.app.sync.readmodel.PartQueries.CountedContent;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -49,12 +51,12 @@ public final class ItemsWithBlockedPartsFinder {
         this(partQueries, readModelQueries, blockedPartsFactory.create(readModelQueries));
     }
 
-    public Found inside(String ref, ItemStateRun.Span items) {
+    public Found inside(String ref, IndexSpan items) {
         return inside(ref, items, LEVELS_MAX);
     }
 
     /** Those that must stay where they are. Recalled items are left out: they cannot be sold anyway, and must be able to travel back. */
-    public BitSet among(String ref, ItemStateRun.Span items) {
+    public BitSet among(String ref, IndexSpan items) {
         Found inside = inside(ref, items);
         BitSet found = inside.held();
         found.or(inside.recalled());
@@ -73,8 +75,7 @@ public final class ItemsWithBlockedPartsFinder {
         ItemSet found = ItemSet.NONE;
         ItemSet level = directlyAround(parts)
                 .or(ItemSet.of(partQueries.itemsWithPiecesOf(lotsAndProducts).stream()
-                        .map(item ->
-                                new ItemSet.Stretch(item.batch(), new ItemStateRun.Span(item.index(), item.index())))
+                        .map(item -> new ItemNumberRange(item.batch(), item.index(), item.index()))
                         .toList()));
         for (int depth = 0; depth < LEVELS_MAX && !level.isEmpty(); depth++) {
             found = found.or(level);
@@ -96,7 +97,7 @@ public final class ItemsWithBlockedPartsFinder {
         return ItemSet.of(items);
     }
 
-    private Found inside(String ref, ItemStateRun.Span items, int levels) {
+    private Found inside(String ref, IndexSpan items, int levels) {
         Found found = new Found(new BitSet(), new BitSet());
 
         if (levels == 0 || !partQueries.hasContents(ref)) {
@@ -116,7 +117,7 @@ public final class ItemsWithBlockedPartsFinder {
     }
 
     /** The items that are held or recalled themselves. */
-    public Found own(String ref, ItemStateRun.Span span) {
+    public Found own(String ref, IndexSpan span) {
         Found found = new Found(new BitSet(), new BitSet());
         String product =
                 readModelQueries.batch(ref).map(CertifiedBatch::productId).orElse("");
@@ -135,8 +136,8 @@ public final class ItemsWithBlockedPartsFinder {
         return !bits.get(parts.first(), parts.last() + 1).isEmpty();
     }
 
-    private static ItemStateRun.Span hull(List<CodedContent> parts) {
-        return new ItemStateRun.Span(
+    private static IndexSpan hull(List<CodedContent> parts) {
+        return new IndexSpan(
                 parts.stream().mapToInt(CodedContent::first).min().orElseThrow(),
                 parts.stream().mapToInt(CodedContent::last).max().orElseThrow());
     }

@@ -11,11 +11,11 @@ import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.CertifiedRecall;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallCache;
 import com.jitrace.app.sync.readmodel.RecalledItemQueries;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.IndexRanges;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -57,9 +57,7 @@ public class StoppedGoodsFinder implements StoppedGoods {
      * @param lost by batch
      */
     public record InForce(
-            Map<String, List<PartHold.Target>> holds,
-            Set<String> heldLotProducts,
-            Map<String, List<ItemStateRun.Span>> lost) {
+            Map<String, List<PartHold.Target>> holds, Set<String> heldLotProducts, Map<String, List<IndexSpan>> lost) {
 
         int size() {
             return holds.values().stream().mapToInt(List::size).sum()
@@ -182,7 +180,7 @@ public class StoppedGoodsFinder implements StoppedGoods {
         List<MovementObstacle> found = new ArrayList<>();
         for (BatchItems some : items) {
             String ref = some.batch();
-            ItemStateRun.Span hull = hull(some);
+            IndexSpan hull = hull(some);
             BitSet lost = stops.lostOf(ref);
             BitSet held = stops.mayHold(ref, products) ? held(ref, hull) : new BitSet();
             BitSet withBlockedParts = mayHaveBlockedParts(stops, ref)
@@ -242,7 +240,7 @@ public class StoppedGoodsFinder implements StoppedGoods {
         });
         return refs.stream()
                 .flatMap(ref -> readModelQueries.batch(ref).stream())
-                .map(batch -> ItemSet.of(batch.ref(), held(batch.ref(), new ItemStateRun.Span(0, batch.count() - 1))))
+                .map(batch -> ItemSet.of(batch.ref(), held(batch.ref(), new IndexSpan(0, batch.count() - 1))))
                 .reduce(ItemSet.NONE, ItemSet::or);
     }
 
@@ -260,7 +258,7 @@ public class StoppedGoodsFinder implements StoppedGoods {
         });
     }
 
-    private BitSet held(String ref, ItemStateRun.Span items) {
+    private BitSet held(String ref, IndexSpan items) {
         return blockedContentsFactory.create(readModelQueries).own(ref, items).held();
     }
 
@@ -279,13 +277,11 @@ public class StoppedGoodsFinder implements StoppedGoods {
     }
 
     private static Stream<ItemRangeOrUnit> goods(ItemSet items) {
-        return items.stretches().stream()
-                .map(some -> ItemRangeOrUnit.items(
-                        some.ref(), some.span().first(), some.span().last()));
+        return items.stretches().stream().map(some -> ItemRangeOrUnit.items(some.ref(), some.first(), some.last()));
     }
 
-    private static ItemStateRun.Span hull(BatchItems items) {
-        return new ItemStateRun.Span(
+    private static IndexSpan hull(BatchItems items) {
+        return new IndexSpan(
                 items.ranges().ranges().getFirst().first(), items.ranges().last());
     }
 }

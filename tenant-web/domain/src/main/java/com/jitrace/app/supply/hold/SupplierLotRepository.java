@@ -3,7 +3,7 @@ package com.jitrace.app.supply.hold;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
@@ -21,7 +21,7 @@ public class SupplierLotRepository {
     private static final QueryCache.Query<Set<String>> DATED_PRODUCTS = new QueryCache.Query<>("supplier_lot");
 
     /** Consecutive parts of a batch, and the days of their supplier's lot. */
-    public record DatedParts(ItemStateRun.Span parts, LotDates days) {}
+    public record DatedParts(IndexSpan parts, LotDates days) {}
 
     private final Session session;
     private final QueryCache cache;
@@ -72,7 +72,7 @@ public class SupplierLotRepository {
     }
 
     /** The records that overlap these parts and whose lot has days. A part number without such a lot costs no query. */
-    public List<DatedParts> among(String product, String ref, ItemStateRun.Span parts) {
+    public List<DatedParts> among(String product, String ref, IndexSpan parts) {
         if (!datedProducts().contains(product)) {
             return List.of();
         }
@@ -83,7 +83,7 @@ public class SupplierLotRepository {
                 .list(
                         session,
                         row -> new DatedParts(
-                                new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index")), days(row)));
+                                new IndexSpan(row.getInt("first_index"), row.getInt("last_index")), days(row)));
     }
 
     private static LotDates days(ResultSet row) throws SQLException {

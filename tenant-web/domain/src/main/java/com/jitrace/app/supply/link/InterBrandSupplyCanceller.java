@@ -21,7 +21,7 @@ import com.jitrace.app.sync.readmodel.ItemRunBuffer;
 import com.jitrace.app.sync.readmodel.ItemRunTable;
 import com.jitrace.app.sync.readmodel.ItemRunTableRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
@@ -157,7 +157,7 @@ class InterBrandSupplyCanceller {
                         step.blockTime() >= time && step.prior().status().equals(ItemState.SOLD))
                 .filter(step -> List.of(AuthorisableAct.RETURN.written(), AuthorisableAct.CORRECT.written())
                         .contains(step.act()))
-                .map(step -> new ItemSet.Stretch(step.ref(), new ItemStateRun.Span(step.first(), step.last())))
+                .map(step -> new ItemNumberRange(step.ref(), step.first(), step.last()))
                 .toList());
     }
 
@@ -171,7 +171,7 @@ class InterBrandSupplyCanceller {
         return ItemSet.of(items.stretches().stream()
                 .flatMap(some -> runs.within(some.ref(), some.span()).stream()
                         .filter(run -> wanted.test(run.state()))
-                        .map(run -> new ItemSet.Stretch(some.ref(), run.span())))
+                        .map(run -> ItemNumberRange.of(some.ref(), run.span())))
                 .toList());
     }
 

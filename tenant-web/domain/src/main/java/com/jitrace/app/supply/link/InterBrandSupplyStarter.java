@@ -93,10 +93,7 @@ class InterBrandSupplyStarter implements ManufacturerSupplyPort {
         items.stream()
                 .flatMap(some -> supplierItemReader.held(some).stretches().stream())
                 .map(some -> new MovementRefusal(
-                        ItemRangeOrUnit.items(
-                                        some.ref(),
-                                        some.span().first(),
-                                        some.span().last())
+                        ItemRangeOrUnit.items(some.ref(), some.first(), some.last())
                                 .toString(),
                         "supply.on-hold"))
                 .forEach(refusals::add);

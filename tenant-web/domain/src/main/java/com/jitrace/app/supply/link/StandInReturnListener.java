@@ -8,8 +8,8 @@ import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.EntryCertifiedEvent;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -74,7 +74,7 @@ class StandInReturnListener implements DomainEventListener {
             return Result.TRY_LATER;
         }
         ItemSet moved = ItemSet.of(databases.readOnly(sender, () -> readModelQueries.stepsOf(entry.entry())).stream()
-                .map(step -> new ItemSet.Stretch(step.ref(), new ItemStateRun.Span(step.first(), step.last())))
+                .map(step -> new ItemNumberRange(step.ref(), step.first(), step.last()))
                 .toList());
         for (SupplyShipmentRepository.SupplyLine line :
                 databases.readOnly(sender, () -> supplyShipmentRepository.ofStandIns(moved.refs()))) {

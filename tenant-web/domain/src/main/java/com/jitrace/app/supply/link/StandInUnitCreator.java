@@ -65,7 +65,7 @@ final class StandInUnitCreator {
             ItemEventRepository itemEventRepository, StandInItemMapping pairs) {
         BatchItems items = new BatchItems(pairs.ref(), pairs.items());
         ItemValueMap<String> units = new ItemValueMap<>("");
-        itemEventRepository.near(pairs.ref(), ItemStateRun.Span.of(items), Long.MAX_VALUE).stream()
+        itemEventRepository.near(pairs.ref(), ItemStateRun.spansOf(items), Long.MAX_VALUE).stream()
                 .filter(step -> step.act().equals(AuthorisableAct.SELL.written()))
                 .forEach(sale -> units.put(
                         sale.ref(), sale.first(), sale.last(), sale.prior().unit()));

@@ -20,6 +20,7 @@ import com.jitrace.app.supply.registration.SuppliedItemStandInRegistrar.MakersDa
 import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.IndexRanges;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -85,7 +86,7 @@ class SupplierItemReader {
                                         .create(readModelQueries)
                                         .own(
                                                 items.batch(),
-                                                new ItemStateRun.Span(
+                                                new IndexSpan(
                                                         items.ranges()
                                                                 .ranges()
                                                                 .getFirst()

@@ -25,11 +25,6 @@ public interface SupplyShipmentRepository {
     List<SupplyStage> OPEN_STAGES =
             Stream.of(SupplyStage.values()).filter(stage -> !stage.isOver()).toList();
 
-    Sql IS_OPEN = Sql.of("stage IN (?)", OPEN_STAGES.stream().map(Enum::name).toList());
-
-    /** An expression that changes when a supply begins or ends. */
-    Sql OPEN_COUNT = Sql.of("(SELECT COUNT(*) FROM supply_shipment WHERE ?)", IS_OPEN);
-
     /** @param cameBack whether the customer has sent any back */
     record SupplyLine(long id, String shipment, StandInItemMapping pairs, boolean cameBack) {}
 
@@ -104,8 +99,8 @@ public interface SupplyShipmentRepository {
 
     default boolean hasWork() {
         return Sql.of(
-                                "SELECT EXISTS (SELECT 1 FROM supply_shipment WHERE ?) OR EXISTS (SELECT 1 FROM supply_line WHERE to_unlink)",
-                                IS_OPEN)
+                                "SELECT EXISTS (SELECT 1 FROM supply_shipment WHERE stage IN (?)) OR EXISTS (SELECT 1 FROM supply_line WHERE to_unlink)",
+                                OPEN_STAGES.stream().map(Enum::name).toList())
                         .number(session())
                 == 1;
     }

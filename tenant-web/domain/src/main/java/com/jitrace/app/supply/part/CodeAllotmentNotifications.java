@@ -15,11 +15,11 @@ import jakarta.inject.Inject;
 @ApplicationScoped
 class CodeAllotmentNotifications {
 
-    private final SupplierCodeBatchRepository supplierCodeBatchRepository;
+    private final PartMakerQueries partMakerQueries;
 
     @Inject
-    CodeAllotmentNotifications(SupplierCodeBatchRepository supplierCodeBatchRepository) {
-        this.supplierCodeBatchRepository = supplierCodeBatchRepository;
+    CodeAllotmentNotifications(PartMakerQueries partMakerQueries) {
+        this.partMakerQueries = partMakerQueries;
     }
 
     @Produces
@@ -29,15 +29,10 @@ class CodeAllotmentNotifications {
                 .on(
                         "entry.issue",
                         EntryCertifiedEvent.class,
-                        (manufacturer, issue) ->
-                                databases
-                                        .readOnly(
-                                                manufacturer,
-                                                () -> supplierCodeBatchRepository.drawerOf(issue.subject()))
-                                        .stream()
-                                        .findFirst()
-                                        .map(supplier -> new NotificationRecipients.AtSupplier(supplier)
-                                                .get("part.ready", issue.subject(), "/console/supplies.xhtml")))
+                        (manufacturer, issue) -> databases
+                                .readOnly(manufacturer, () -> partMakerQueries.drawerOf(issue.subject()))
+                                .map(supplier -> new NotificationRecipients.AtSupplier(supplier)
+                                        .get("part.ready", issue.subject(), "/console/supplies.xhtml")))
                 .on(
                         CodesDrawnEvent.TYPE,
                         CodesDrawnEvent.class,

@@ -3,7 +3,7 @@ package com.jitrace.app.supply.part;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationComparison;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.Dependent;
@@ -29,7 +29,7 @@ public final class GatePartRecordQueries {
      * @param deviations from the version of the specification that the record names
      */
     public record RecordFacts(
-            ItemStateRun.Span items,
+            IndexSpan items,
             String lot,
             Optional<String> enteredFor,
             List<SpecificationComparison.Deviation> deviations) {}
@@ -48,7 +48,7 @@ public final class GatePartRecordQueries {
     }
 
     /** Without the records that the chain refused. */
-    public List<RecordFacts> of(String ref, ItemStateRun.Span items) {
+    public List<RecordFacts> of(String ref, IndexSpan items) {
         Sql within = Sql.of("r.ref = ? AND r.first_index <= ? AND r.last_index >= ?", ref, items.last(), items.first());
         List<Row> rows = Sql.of(
                         "SELECT r.first_index, r.last_index, r.author_party, r.lot, r.content FROM part_record r WHERE ?"
@@ -69,7 +69,7 @@ public final class GatePartRecordQueries {
 
     private RecordFacts facts(Row row, CanonicalJson content, Map<String, CanonicalJson> opened) {
         return new RecordFacts(
-                new ItemStateRun.Span(row.firstIndex(), row.lastIndex()),
+                new IndexSpan(row.firstIndex(), row.lastIndex()),
                 row.lot().isEmpty()
                         ? ""
                         : Hash.over((row.authorParty() + " " + row.lot().toUpperCase(Locale.ROOT))

@@ -29,7 +29,11 @@ public class PartMakerQueries {
 
     /** The party of the supplier for which the batch was drawn. */
     public Optional<String> drawerOf(String ref) {
-        return SupplierCodeBatchRepository.drawerOf(Sql.of("?", Sql.ascii(ref))).texts(session).stream()
+        return Sql.of(
+                        "SELECT a.party_id FROM part_draw d JOIN part_allotment a ON a.id = d.allotment_id WHERE d.ref = ?",
+                        Sql.ascii(ref))
+                .texts(session)
+                .stream()
                 .findFirst();
     }
 

@@ -32,13 +32,6 @@ public class SupplierCodeBatchRepository {
         session.persist(new SupplierCodeBatch(ref, allotment.id(), count, account, now));
     }
 
-    /** A query for the supplier that has drawn the batch in this column. */
-    public static Sql drawerOf(Sql ref) {
-        return Sql.of(
-                "SELECT a.party_id FROM part_draw d JOIN part_allotment a ON a.id = d.allotment_id WHERE d.ref = ?",
-                ref);
-    }
-
     public boolean hasStandIns() {
         return Sql.of("SELECT EXISTS (SELECT 1 FROM part_draw WHERE source <> '')")
                         .number(session)
@@ -52,10 +45,6 @@ public class SupplierCodeBatchRepository {
                                 ref)
                         .number(session)
                 > 0;
-    }
-
-    List<String> drawerOf(String subject) {
-        return drawerOf(Sql.of("?", subject)).texts(session);
     }
 
     void insert(SupplierCodeBatch draw) {

@@ -39,6 +39,7 @@ public class PartOrderService {
     private final EventPublisher eventPublisher;
     private final PartAllotmentRepository partAllotmentRepository;
     private final PartOrderRepository partOrderRepository;
+    private final PartOrderQueries partOrderQueries;
 
     @Inject
     PartOrderService(
@@ -46,12 +47,14 @@ public class PartOrderService {
             SupplierManufacturerAccessService supplierManufacturerAccessService,
             EventPublisher eventPublisher,
             PartAllotmentRepository partAllotmentRepository,
-            PartOrderRepository partOrderRepository) {
+            PartOrderRepository partOrderRepository,
+            PartOrderQueries partOrderQueries) {
         this.work = work;
         this.supplierManufacturerAccessService = supplierManufacturerAccessService;
         this.eventPublisher = eventPublisher;
         this.partAllotmentRepository = partAllotmentRepository;
         this.partOrderRepository = partOrderRepository;
+        this.partOrderQueries = partOrderQueries;
     }
 
     /** Orders from a supplier to which codes of the part number are granted, and tells it. */
@@ -126,7 +129,7 @@ public class PartOrderService {
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<PartOrder> list(int offset) {
-        return work.inTransaction(() -> partOrderRepository.placed(today(), offset));
+        return work.inTransaction(() -> partOrderQueries.placed(today(), offset));
     }
 
     Optional<PartOrder> findOpen(PartOrder.Key key) {
@@ -135,7 +138,7 @@ public class PartOrderService {
 
     /** The number of orders that are late. */
     public long late() {
-        return work.inTransaction(() -> partOrderRepository.late(today())).stream()
+        return work.inTransaction(() -> partOrderQueries.late(today())).stream()
                 .filter(PartOrder::isOpen)
                 .count();
     }
@@ -143,15 +146,15 @@ public class PartOrderService {
     /** The orders that the signed-in supplier got. */
     @Allowed(Role.SUPPLIER)
     public List<PartOrder> received() {
-        return supplierManufacturerAccessService.each(customer ->
-                partOrderRepository.received(customer.name(), customer.party(), today(), PartOrder.ROWS_MAX));
+        return supplierManufacturerAccessService.each(
+                customer -> partOrderQueries.received(customer.name(), customer.party(), today(), PartOrder.ROWS_MAX));
     }
 
     /** One page of the orders of all manufacturers. */
     @Allowed(Role.SUPPLIER)
     public List<PartOrder> listReceived(int offset) {
         return supplierManufacturerAccessService
-                .each(customer -> partOrderRepository.received(
+                .each(customer -> partOrderQueries.received(
                         customer.name(), customer.party(), today(), offset + PartOrder.ROWS_MAX))
                 .stream()
                 .skip(offset)
@@ -164,7 +167,7 @@ public class PartOrderService {
     }
 
     private Optional<PartOrder> find(PartOrder.Key key) {
-        return partOrderRepository.find(key, today());
+        return partOrderQueries.find(key, today());
     }
 
     /** Yesterday counts too, because it is still today west of Greenwich. */

@@ -3,7 +3,7 @@ package com.jitrace.app.supply.purchasing;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.SupplierManufacturerAccessService;
-import com.jitrace.app.supply.receiving.WaitingPartQueries;
+import com.jitrace.app.sync.readmodel.WhereaboutsQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -46,6 +46,8 @@ class ReturnedPartQueries {
 
     private static Sql returned(SupplierManufacturerAccessService.Customer customer) {
         return Sql.of(
-                "? WHERE p.state = 'RETURNED' AND r.addressee = ?", WaitingPartQueries.WITH_RUNS, customer.party());
+                "receiving_part p ? WHERE p.state = 'RETURNED' AND r.addressee = ?",
+                WhereaboutsQueries.joinRunOf("p.ref", "p.item_index"),
+                customer.party());
     }
 }

@@ -75,6 +75,7 @@ public class SupplierRatingQueries {
     private final Session session;
     private final BlockedPartFinder.Factory blockedPartsFactory;
     private final WhereaboutsQueries whereaboutsQueries;
+    private final WaitingPartQueries waitingPartQueries;
 
     @Inject
     SupplierRatingQueries(
@@ -86,7 +87,8 @@ public class SupplierRatingQueries {
             PartOrderService partOrderService,
             Session session,
             BlockedPartFinder.Factory blockedPartsFactory,
-            WhereaboutsQueries whereaboutsQueries) {
+            WhereaboutsQueries whereaboutsQueries,
+            WaitingPartQueries waitingPartQueries) {
         this.unitOfWork = unitOfWork;
         this.databases = databases;
         this.supplierManufacturerAccessService = supplierManufacturerAccessService;
@@ -96,6 +98,7 @@ public class SupplierRatingQueries {
         this.session = session;
         this.blockedPartsFactory = blockedPartsFactory;
         this.whereaboutsQueries = whereaboutsQueries;
+        this.waitingPartQueries = waitingPartQueries;
     }
 
     /** By the names of part and supplier. */
@@ -152,7 +155,7 @@ public class SupplierRatingQueries {
         return stopped(Sql.of("TRUE"));
     }
 
-    /** The same for the part numbers with a hold or recall of the last seven days. */
+    /** Returns the stopped pieces of only those part numbers with a hold or recall of the last seven days. */
     @Allowed(Role.SUPPLIER)
     public List<Stopped> newlyStopped() {
         long since = unitOfWork.now() - NEW_FOR.toMillis();
@@ -226,14 +229,10 @@ public class SupplierRatingQueries {
 
     private SupplierRatingFigures.Whereabouts whereabouts(Supply supply, String brand, Blocked blocked) {
         WhereaboutsQueries.Counts counts = whereaboutsQueries.countFor(brand, supply.refs());
-        long atGate = Sql.of(
-                        "SELECT COUNT(*) FROM ? AND r.addressee <> '' AND p.ref IN (?)",
-                        WaitingPartQueries.lying(brand),
-                        supply.refs())
-                .number(session);
+        long atGate = waitingPartQueries.countNotReceived(brand, supply.refs());
         long sentBack = Sql.of(
-                        "SELECT COUNT(*) FROM ? WHERE p.state = 'RETURNED' AND p.ref IN (?) AND r.status = 'released' AND r.addressee <> ?",
-                        WaitingPartQueries.WITH_RUNS,
+                        "SELECT COUNT(*) FROM receiving_part p ? WHERE p.state = 'RETURNED' AND p.ref IN (?) AND r.status = 'released' AND r.addressee <> ?",
+                        WhereaboutsQueries.joinRunOf("p.ref", "p.item_index"),
                         supply.refs(),
                         brand)
                 .number(session);

@@ -11,9 +11,10 @@ import com.jitrace.app.supply.recall.RecallQueries;
 import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.supply.trace.WhereUsedFinder;
 import com.jitrace.app.sync.readmodel.CertifiedRecall;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -128,9 +129,9 @@ class FaultAffectedItemFinder {
                         .filter(one -> one.scope().equals(PartHold.ITEMS))
                         .flatMap(one -> readModelQueries
                                 .batch(one.target())
-                                .flatMap(batch -> new ItemStateRun.Span(0, batch.count() - 1)
-                                        .and(new ItemStateRun.Span(one.first(), one.last())))
-                                .map(span -> new ItemSet.Stretch(one.target(), span))
+                                .flatMap(batch ->
+                                        new IndexSpan(0, batch.count() - 1).and(new IndexSpan(one.first(), one.last())))
+                                .map(span -> ItemNumberRange.of(one.target(), span))
                                 .stream())
                         .toList()));
         return affected(
@@ -151,7 +152,7 @@ class FaultAffectedItemFinder {
                                                 "",
                                                 lot,
                                                 readModelQueries.madeIn(lot).stream()
-                                                        .map(row -> new TraceOrigin.Stretch(
+                                                        .map(row -> ItemNumberRange.of(
                                                                 row.ref(),
                                                                 row.run().span()))
                                                         .toList())))

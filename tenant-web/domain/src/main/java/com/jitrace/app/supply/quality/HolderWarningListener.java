@@ -16,6 +16,7 @@ import com.jitrace.app.supply.hold.PartHoldChangedEvent;
 import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.supply.trace.WhereUsedFinder;
 import com.jitrace.app.sync.projection.EntryCertifiedEvent;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -151,24 +152,20 @@ class HolderWarningListener implements DomainEventListener {
     }
 
     /** With their lots. */
-    private String products(OrganisationId brand, List<TraceOrigin.Stretch> items) {
+    private String products(OrganisationId brand, List<ItemNumberRange> items) {
         return items.stream()
                 .limit(RANGES_NAMED_MAX)
-                .map(some -> goodsNames.of(
-                        brand,
-                        some.ref() + " " + (some.span().first() + 1) + "–"
-                                + (some.span().last() + 1)))
+                .map(some -> goodsNames.of(brand, some.ref() + " " + (some.first() + 1) + "–" + (some.last() + 1)))
                 .filter(name -> !name.isEmpty())
                 .distinct()
                 .collect(Collectors.joining(", "));
     }
 
     /** As labels number them, from 1. */
-    private static String named(List<TraceOrigin.Stretch> items) {
+    private static String named(List<ItemNumberRange> items) {
         return items.stream()
                 .limit(RANGES_NAMED_MAX)
-                .map(some -> some.ref() + " " + (some.span().first() + 1)
-                        + (some.count() > 1 ? "-" + (some.span().last() + 1) : ""))
+                .map(some -> some.ref() + " " + (some.first() + 1) + (some.count() > 1 ? "-" + (some.last() + 1) : ""))
                 .collect(Collectors.joining(", ", "", items.size() > RANGES_NAMED_MAX ? ", …" : ""));
     }
 }

@@ -10,6 +10,7 @@ import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.supply.trace.TraceService;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -118,8 +119,8 @@ class NamedGoodsFinder {
         return makers.isEmpty() ? lots.size() > 1 : lots.size() > authors.size();
     }
 
-    private static TraceOrigin.Stretch items(StoredPartRecord of) {
-        return new TraceOrigin.Stretch(of.ref(), new ItemStateRun.Span(of.first(), of.last()));
+    private static ItemNumberRange items(StoredPartRecord of) {
+        return new ItemNumberRange(of.ref(), of.first(), of.last());
     }
 
     private static Optional<QualityNoticeGoods> range(String text) {
@@ -127,19 +128,17 @@ class NamedGoodsFinder {
     }
 
     static QualityNoticeGoods stretch(String ref, int first, int last) {
-        return new QualityNoticeGoods("", List.of(new TraceOrigin.Stretch(ref, new ItemStateRun.Span(first, last))));
+        return new QualityNoticeGoods("", List.of(new ItemNumberRange(ref, first, last)));
     }
 
-    private List<TraceOrigin.Stretch> own(TraceOrigin.Stretch some, Set<String> makers) {
-        ItemStateRun.Span span = some.span();
-        List<ItemStateRun.Span> own = makers.isEmpty()
+    private List<ItemNumberRange> own(ItemNumberRange some, Set<String> makers) {
+        IndexSpan span = some.span();
+        List<IndexSpan> own = makers.isEmpty()
                 ? readModelQueries.runs(some.ref(), span.first(), span.last()).stream()
                         .filter(run -> !run.state().status().isEmpty())
                         .map(ItemStateRun::span)
                         .toList()
                 : readModelQueries.handled(some.ref(), span, makers);
-        return own.stream()
-                .map(known -> new TraceOrigin.Stretch(some.ref(), known))
-                .toList();
+        return own.stream().map(known -> ItemNumberRange.of(some.ref(), known)).toList();
     }
 }

@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.persistence.EmptyAsNullConverter;
 import com.jitrace.app.organisation.persistence.EpochDayConverter;
 import com.jitrace.app.organisation.persistence.EpochMillisConverter;
 import com.jitrace.app.supply.trace.TraceOrigin;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.persistence.Convert;
 import jakarta.persistence.Embedded;
 import jakarta.persistence.Entity;
@@ -86,7 +87,7 @@ public class QualityClaim {
 
     void cover(QualityClaimShareFinder.Share share) {
         items = TraceOrigin.of(share.items()).items().stream()
-                .map(TraceOrigin.Stretch::name)
+                .map(ItemNumberRange::name)
                 .collect(Collectors.joining(", "));
         lots = share.lots();
     }

@@ -12,6 +12,7 @@ import com.jitrace.app.supply.link.SupplyShipmentRepository;
 import com.jitrace.app.supply.part.PartFileService;
 import com.jitrace.app.supply.part.SupplierManufacturerAccessService;
 import com.jitrace.app.supply.trace.TraceOrigin;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -122,8 +123,7 @@ public class QualityClaimAnswerService {
     private QualityClaimView aboutOwnItems(QualityClaimView claim) {
         ItemSet own = databases.readOnly(
                 user.required().organisation(), () -> supplyShipmentRepository.asOwn(claim.pieces()));
-        return claim.withItems(TraceOrigin.of(own).items().stream()
-                .map(TraceOrigin.Stretch::name)
-                .collect(Collectors.joining(", ")));
+        return claim.withItems(
+                TraceOrigin.of(own).items().stream().map(ItemNumberRange::name).collect(Collectors.joining(", ")));
     }
 }

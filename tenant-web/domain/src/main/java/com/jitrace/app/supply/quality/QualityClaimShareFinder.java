@@ -2,6 +2,7 @@ package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -40,7 +41,7 @@ class QualityClaimShareFinder {
                     party,
                     goods.and(ItemSet.of(goods.stretches().stream()
                             .flatMap(some -> readModelQueries.handled(some.ref(), some.span(), Set.of(party)).stream()
-                                    .map(span -> new ItemSet.Stretch(some.ref(), span)))
+                                    .map(span -> ItemNumberRange.of(some.ref(), span)))
                             .toList())));
         }
         List<SupplierLot> lots = supplierLotQueries.of(goods);

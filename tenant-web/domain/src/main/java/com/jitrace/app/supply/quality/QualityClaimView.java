@@ -1,7 +1,6 @@
 package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.goods.selection.ItemSet;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.text.ItemNumberRange;
 import java.time.LocalDate;
 import java.util.List;
@@ -65,7 +64,6 @@ public record QualityClaimView(
     ItemSet pieces() {
         return ItemSet.of(Stream.of(items.split(", "))
                 .flatMap(name -> ItemNumberRange.read(name).stream())
-                .map(some -> new ItemSet.Stretch(some.ref(), new ItemStateRun.Span(some.first(), some.last())))
                 .toList());
     }
 

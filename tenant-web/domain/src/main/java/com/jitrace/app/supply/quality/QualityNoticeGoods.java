@@ -2,7 +2,7 @@ package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.supply.trace.TraceOrigin;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * @param lot id of the lot on the chain, or "" for single items
  * @param items in the order of batch and index; no two of them adjoin
  */
-public record QualityNoticeGoods(String lot, List<TraceOrigin.Stretch> items) {
+public record QualityNoticeGoods(String lot, List<ItemNumberRange> items) {
     /** Most ranges of neighbouring items in one notice. */
     public static final int STRETCHES_MAX = 200;
 
@@ -24,25 +24,25 @@ public record QualityNoticeGoods(String lot, List<TraceOrigin.Stretch> items) {
     }
 
     /** The goods that are also in the other ranges. */
-    QualityNoticeGoods within(List<TraceOrigin.Stretch> others) {
+    QualityNoticeGoods within(List<ItemNumberRange> others) {
         Map<String, BitSet> named = bits(items);
         Map<String, BitSet> known = bits(others);
-        List<TraceOrigin.Stretch> both = new ArrayList<>();
+        List<ItemNumberRange> both = new ArrayList<>();
         named.forEach((ref, bits) -> {
             bits.and(known.getOrDefault(ref, new BitSet()));
             for (int first = bits.nextSetBit(0); first >= 0; ) {
                 int end = bits.nextClearBit(first);
-                both.add(new TraceOrigin.Stretch(ref, new ItemStateRun.Span(first, end - 1)));
+                both.add(new ItemNumberRange(ref, first, end - 1));
                 first = bits.nextSetBit(end);
             }
         });
         return new QualityNoticeGoods(lot, both);
     }
 
-    private static Map<String, BitSet> bits(List<TraceOrigin.Stretch> stretches) {
+    private static Map<String, BitSet> bits(List<ItemNumberRange> stretches) {
         Map<String, BitSet> bits = new TreeMap<>();
-        stretches.forEach(some -> bits.computeIfAbsent(some.ref(), ref -> new BitSet())
-                .set(some.span().first(), some.span().last() + 1));
+        stretches.forEach(
+                some -> bits.computeIfAbsent(some.ref(), ref -> new BitSet()).set(some.first(), some.last() + 1));
         return bits;
     }
 
@@ -52,7 +52,7 @@ public record QualityNoticeGoods(String lot, List<TraceOrigin.Stretch> items) {
 
     /** The number of items. */
     public long count() {
-        return items.stream().mapToLong(TraceOrigin.Stretch::count).sum();
+        return items.stream().mapToLong(ItemNumberRange::count).sum();
     }
 
     ItemSet pieces() {

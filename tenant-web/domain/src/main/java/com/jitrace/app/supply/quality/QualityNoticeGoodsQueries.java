@@ -26,7 +26,7 @@ class QualityNoticeGoodsQueries {
             return Optional.empty();
         }
         return itemRunRepository.bounds(Sql.of("r.ref = ?", text)).stream()
-                .map(items -> ItemStateRun.Span.of(items).getFirst())
+                .map(items -> ItemStateRun.spansOf(items).getFirst())
                 .map(span -> NamedGoodsFinder.stretch(text, span.first(), span.last()))
                 .findFirst();
     }

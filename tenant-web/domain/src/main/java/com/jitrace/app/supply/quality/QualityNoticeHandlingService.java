@@ -84,8 +84,7 @@ public class QualityNoticeHandlingService {
     static List<PartHold.Target> targets(QualityNoticeGoods goods) {
         return goods.lot().isEmpty()
                 ? goods.items().stream()
-                        .map(some -> PartHold.Target.ofItems(
-                                some.ref(), some.span().first(), some.span().last()))
+                        .map(some -> PartHold.Target.ofItems(some.ref(), some.first(), some.last()))
                         .toList()
                 : List.of(PartHold.Target.ofLot(goods.lot()));
     }

@@ -1,7 +1,6 @@
 package com.jitrace.app.supply.quality;
 
-import com.jitrace.app.supply.trace.TraceOrigin;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;
@@ -27,12 +26,12 @@ public class QualityNoticeItems {
     @SuppressWarnings("NullAway.Init")
     protected QualityNoticeItems() {}
 
-    QualityNoticeItems(String notice, int place, String telling, TraceOrigin.Stretch items) {
+    QualityNoticeItems(String notice, int place, String telling, ItemNumberRange items) {
         this.id = new Id(notice, place);
         this.tellingId = telling;
         this.ref = items.ref();
-        this.firstIndex = items.span().first();
-        this.lastIndex = items.span().last();
+        this.firstIndex = items.first();
+        this.lastIndex = items.last();
     }
 
     /** Id of the delivery to the manufacturer that owns them, or "" when this organisation handles the notice itself. */
@@ -40,7 +39,7 @@ public class QualityNoticeItems {
         return tellingId;
     }
 
-    TraceOrigin.Stretch stretch() {
-        return new TraceOrigin.Stretch(ref, new ItemStateRun.Span(firstIndex, lastIndex));
+    ItemNumberRange stretch() {
+        return new ItemNumberRange(ref, firstIndex, lastIndex);
     }
 }

@@ -6,8 +6,7 @@ import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.hold.PartHold;
-import com.jitrace.app.supply.trace.TraceOrigin;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -21,7 +20,7 @@ import org.hibernate.Session;
 @Dependent
 class QualityNoticeRepository {
     /** The notice for one manufacturer. */
-    record Message(NoticeDelivery delivery, QualityNotice notice, List<TraceOrigin.Stretch> items) {}
+    record Message(NoticeDelivery delivery, QualityNotice notice, List<ItemNumberRange> items) {}
 
     static final int ROWS_MAX = 500;
     private static final Pattern ID = Pattern.compile("[0-9a-f]{32}");
@@ -72,7 +71,7 @@ class QualityNoticeRepository {
      *
      * @param telling id of the delivery, or "" when this organisation handles the notice
      */
-    void keep(QualityNotice notice, String telling, List<TraceOrigin.Stretch> stretches, int place) {
+    void keep(QualityNotice notice, String telling, List<ItemNumberRange> stretches, int place) {
         for (int i = 0; i < stretches.size(); i++) {
             session.persist(new QualityNoticeItems(notice.id(), place + i, telling, stretches.get(i)));
         }
@@ -164,13 +163,12 @@ class QualityNoticeRepository {
 
     /** Without entities, because a maker's warning can have any number of ranges. */
     ItemSet pieces(QualityNotice notice) {
-        return ItemSet.of(Sql.of(
-                        "SELECT ref, first_index, last_index FROM quality_notice_item WHERE notice_id = ?", notice.id())
-                .list(
-                        session,
-                        row -> new ItemSet.Stretch(
-                                row.getString("ref"),
-                                new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index")))));
+        return ItemSet.of(
+                Sql.of("SELECT ref, first_index, last_index FROM quality_notice_item WHERE notice_id = ?", notice.id())
+                        .list(
+                                session,
+                                row -> new ItemNumberRange(
+                                        row.getString("ref"), row.getInt("first_index"), row.getInt("last_index"))));
     }
 
     void replaceItems(QualityNotice notice, ItemSet items) {
@@ -179,12 +177,7 @@ class QualityNoticeRepository {
                 .execute(session);
         List<List<Object>> rows = new ArrayList<>();
         items.stretches()
-                .forEach(some -> rows.add(List.of(
-                        notice.id(),
-                        rows.size(),
-                        some.ref(),
-                        some.span().first(),
-                        some.span().last())));
+                .forEach(some -> rows.add(List.of(notice.id(), rows.size(), some.ref(), some.first(), some.last())));
         Sql.insert(
                 session, "INSERT INTO quality_notice_item (notice_id, place, ref, first_index, last_index)", rows, "");
     }

@@ -10,8 +10,8 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -98,7 +98,7 @@ public class QualityNoticeService {
         if (found.goods().items().size() > QualityNoticeGoods.STRETCHES_MAX) {
             return new NotGiven("quality.too-many", String.valueOf(QualityNoticeGoods.STRETCHES_MAX));
         }
-        Map<OrganisationId, List<TraceOrigin.Stretch>> shares =
+        Map<OrganisationId, List<ItemNumberRange>> shares =
                 customers.isEmpty() ? Map.of() : shares(found.goods(), customers);
         if (!customers.isEmpty() && shares.isEmpty()) {
             return new NotGiven("quality.unknown", "");
@@ -123,10 +123,10 @@ public class QualityNoticeService {
 
     /** Stores each manufacturer's goods separately, so that no manufacturer learns about the goods of another one. */
     private String keepGiven(
-            QualityNotice notice, Map<OrganisationId, List<TraceOrigin.Stretch>> shares, List<Party> customers) {
+            QualityNotice notice, Map<OrganisationId, List<ItemNumberRange>> shares, List<Party> customers) {
         qualityNoticeRepository.insert(notice);
         int place = 0;
-        for (Map.Entry<OrganisationId, List<TraceOrigin.Stretch>> share : shares.entrySet()) {
+        for (Map.Entry<OrganisationId, List<ItemNumberRange>> share : shares.entrySet()) {
             String party = customers.stream()
                     .filter(one -> one.tenant().equals(share.getKey()))
                     .findFirst()
@@ -143,10 +143,10 @@ public class QualityNoticeService {
     }
 
     /** The goods by the manufacturer that issued their codes, for manufacturers of this supplier only. */
-    private Map<OrganisationId, List<TraceOrigin.Stretch>> shares(QualityNoticeGoods goods, List<Party> customers) {
+    private Map<OrganisationId, List<ItemNumberRange>> shares(QualityNoticeGoods goods, List<Party> customers) {
         Set<OrganisationId> tenants = customers.stream().map(Party::tenant).collect(Collectors.toSet());
-        Map<OrganisationId, List<TraceOrigin.Stretch>> shares = new LinkedHashMap<>();
-        for (TraceOrigin.Stretch some : goods.items()) {
+        Map<OrganisationId, List<ItemNumberRange>> shares = new LinkedHashMap<>();
+        for (ItemNumberRange some : goods.items()) {
             codeBatchIssuerRepository
                     .owner(some.ref())
                     .filter(tenants::contains)

@@ -14,6 +14,7 @@ import com.jitrace.app.supply.quality.QualityNoticeHandlingService.Unknown;
 import com.jitrace.app.supply.receiving.PartHoldService;
 import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.sync.readmodel.PartQueries;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -132,7 +133,7 @@ public class QualityNoticeWideningService {
         return notice.lot().isEmpty()
                 ? named
                 : named.or(ItemSet.of(partQueries.itemsOf(notice.lot()).stream()
-                        .map(row -> new ItemSet.Stretch(row.ref(), row.run().span()))
+                        .map(row -> ItemNumberRange.of(row.ref(), row.run().span()))
                         .toList()));
     }
 

@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.text.ItemNumberRange;
 
 /**
  * Some parts of one lot in a supplier's records.
@@ -13,8 +14,8 @@ import com.jitrace.app.goods.selection.ItemSet;
 public record SupplierLot(String number, String party, String supplier, String part, ItemSet items) {
     /** Names the whole lot wherever goods are named. */
     public String reference() {
-        ItemSet.Stretch first = items.stretches().getFirst();
-        return "lot:" + first.ref() + "/" + first.span().first();
+        ItemNumberRange first = items.stretches().getFirst();
+        return "lot:" + first.ref() + "/" + first.first();
     }
 
     public String title() {

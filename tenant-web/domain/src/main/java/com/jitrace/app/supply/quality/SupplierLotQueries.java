@@ -2,8 +2,9 @@ package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
+import com.jitrace.app.text.IndexSpan;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -56,7 +57,7 @@ class SupplierLotQueries {
     private static SupplierLot lot(List<Row> rows, ItemSet among) {
         Row any = rows.getFirst();
         ItemSet recorded = ItemSet.of(rows.stream()
-                .map(row -> new ItemSet.Stretch(row.ref(), new ItemStateRun.Span(row.firstIndex(), row.lastIndex())))
+                .map(row -> new ItemNumberRange(row.ref(), row.firstIndex(), row.lastIndex()))
                 .toList());
         return new SupplierLot(any.number(), any.party(), any.supplier(), any.part(), recorded.and(among));
     }
@@ -88,13 +89,12 @@ class SupplierLotQueries {
     }
 
     private ItemSet contents(ItemSet items) {
-        List<ItemSet.Stretch> parts = new ArrayList<>();
+        List<ItemNumberRange> parts = new ArrayList<>();
         for (String ref : items.refs()) {
             BitSet wholes = items.indices(ref);
-            partQueries.codedContents(ref, new ItemStateRun.Span(wholes.nextSetBit(0), wholes.length() - 1)).stream()
+            partQueries.codedContents(ref, new IndexSpan(wholes.nextSetBit(0), wholes.length() - 1)).stream()
                     .filter(some -> wholes.get(some.item()))
-                    .forEach(some -> parts.add(
-                            new ItemSet.Stretch(some.ref(), new ItemStateRun.Span(some.first(), some.last()))));
+                    .forEach(some -> parts.add(new ItemNumberRange(some.ref(), some.first(), some.last())));
         }
         return ItemSet.of(parts);
     }

@@ -64,15 +64,16 @@ class ActiveRecallReader {
                 recall.id(),
                 recalledGoodsNames.subject(scope),
                 chainReferencedDocumentRepository.document(first.doc()).map(RecallNotice::of),
-                impact(finder, scope),
+                impact(finder, flags),
                 withArrivals,
                 recall.liftedItems());
     }
 
-    private RecallImpact impact(RecallAffectedItemFinder finder, RecallScope scope) {
-        RecallImpact impact = finder.of(scope).orElse(RecallImpact.NOTHING);
+    private RecallImpact impact(RecallAffectedItemFinder finder, List<CertifiedRecall> flags) {
+        RecallImpact impact = finder.of(RecalledGoodsNames.scope(flags)).orElse(RecallImpact.NOTHING);
         List<RecalledSaleOffChainFinder.Open> sales = recalledSaleOffChainFinder.of("");
-        Map<String, BitSet> covered = sales.isEmpty() ? Map.of() : finder.indices(scope);
+        Map<String, BitSet> covered =
+                sales.isEmpty() ? Map.of() : recallQueries.coverageOf(flags).items();
         for (RecalledSaleOffChainFinder.Open open : sales) {
             BitSet items = (BitSet) open.items().clone();
             items.and(covered.getOrDefault(open.sale().ref(), new BitSet()));

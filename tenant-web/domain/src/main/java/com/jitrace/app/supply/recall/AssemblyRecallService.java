@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.trace.LotChoice;
 import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.supply.trace.TraceService;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.ChainLimits;
 import com.jitrace.chain.entry.IndexRanges;
@@ -92,7 +93,7 @@ public class AssemblyRecallService {
 
     /** @param lots that the goods consist of. If nothing contains their items, they are recalled as lots, which covers their later goods too. */
     private Asking ask(TraceOrigin of, List<TraceOrigin> lots, RecallNotice notice, Occasion occasion) {
-        List<TraceOrigin.Stretch> affected = traceService.findAffected(of);
+        List<ItemNumberRange> affected = traceService.findAffected(of);
         if (affected.isEmpty()) {
             return new NotAsked("recall.unknown-goods");
         }
@@ -113,25 +114,24 @@ public class AssemblyRecallService {
         }
         return new Asked(
                 ((RecallService.AskedTogether) asking).approvalIds(),
-                affected.stream().mapToLong(TraceOrigin.Stretch::count).sum());
+                affected.stream().mapToLong(ItemNumberRange::count).sum());
     }
 
     /** Divides the items into scopes that one entry can name. */
-    static List<RecallScope> scopes(List<TraceOrigin.Stretch> affected) {
+    static List<RecallScope> scopes(List<ItemNumberRange> affected) {
         List<RecallScope> scopes = new ArrayList<>();
         Map<String, List<IndexRanges.Range>> open = new TreeMap<>();
         int ranges = 0;
         int items = 0;
-        for (TraceOrigin.Stretch stretch : affected) {
-            for (int first = stretch.span().first(); first <= stretch.span().last(); ) {
+        for (ItemNumberRange stretch : affected) {
+            for (int first = stretch.first(); first <= stretch.last(); ) {
                 if (ranges == ChainLimits.ENTRY_RANGES_MAX || items == ChainLimits.ENTRY_ITEMS_MAX) {
                     scopes.add(scope(open));
                     open = new TreeMap<>();
                     ranges = 0;
                     items = 0;
                 }
-                int last =
-                        (int) Math.min(stretch.span().last(), (long) first + ChainLimits.ENTRY_ITEMS_MAX - items - 1);
+                int last = (int) Math.min(stretch.last(), (long) first + ChainLimits.ENTRY_ITEMS_MAX - items - 1);
                 open.computeIfAbsent(stretch.ref(), ref -> new ArrayList<>()).add(new IndexRanges.Range(first, last));
                 ranges++;
                 items += last - first + 1;

@@ -71,12 +71,12 @@ public class RecallQueries {
                 .toList();
     }
 
-    /** In a transaction on the brand's database. */
+    /** Returns what the wanted recalls in force cover. */
     public List<RecallCoverage> coverages(Predicate<CertifiedRecall> wanted) {
         return coveragesOf(readModelQueries.recallsInForce().stream().filter(wanted));
     }
 
-    /** Of the recalls that were lifted, wholly or in part, in the block with this time. */
+    /** Returns what the recalls covered that were lifted, wholly or in part, in the block with this time. */
     public List<RecallCoverage> liftedCoverages(long blockTime) {
         return coveragesOf(session
                 .createQuery("from CertifiedRecall r where r.liftedAt = :time", CertifiedRecall.class)
@@ -87,7 +87,7 @@ public class RecallQueries {
 
     private List<RecallCoverage> coveragesOf(Stream<CertifiedRecall> recalls) {
         return recalls.collect(Collectors.groupingBy(CertifiedRecall::leafIndex)).values().stream()
-                .map(flags -> coverageOf(flags))
+                .map(this::coverageOf)
                 .toList();
     }
 
@@ -98,7 +98,7 @@ public class RecallQueries {
                 .map(BrandRecall::inForce)
                 .filter(flags -> !flags.isEmpty())
                 .findFirst()
-                .map(flags -> coverageOf(flags));
+                .map(this::coverageOf);
     }
 
     List<String> names(List<RecallScope> scopes) {
@@ -110,7 +110,7 @@ public class RecallQueries {
         return batchLotAndProductQueries.findLot(id);
     }
 
-    private RecallCoverage coverageOf(List<CertifiedRecall> flags) {
+    RecallCoverage coverageOf(List<CertifiedRecall> flags) {
         return new RecallCoverage(
                 flags.getFirst().blockTime(),
                 flags.getFirst().doc(),

@@ -1,10 +1,9 @@
 package com.jitrace.app.supply.recall;
 
 import com.jitrace.app.goods.selection.ItemSet;
-import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.sync.readmodel.CertifiedRecall;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.RecallScope;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -39,10 +38,10 @@ class RecallScopeResolver {
         boolean emptied = named.stream().allMatch(RecallScope.OfItems.class::isInstance);
         ItemSet recalled = ItemSet.of(inForce.stream()
                 .filter(flag -> flag.target().scope().equals("items") && (emptied || notices.contains(flag.doc())))
-                .map(flag -> new ItemSet.Stretch(
+                .map(flag -> new ItemNumberRange(
                         flag.target().target(),
-                        new ItemStateRun.Span(
-                                flag.target().first(), flag.target().last())))
+                        flag.target().first(),
+                        flag.target().last()))
                 .toList());
         ItemSet former = ItemSet.ofItems(named.stream()
                 .flatMap(scope -> scope instanceof RecallScope.OfItems some ? some.items().stream() : Stream.empty())
@@ -55,18 +54,16 @@ class RecallScopeResolver {
     List<RecallScope> ofUnit(String unit) {
 
         ItemSet inside = ItemSet.of(unitRepository.contents(unit).stream()
-                .map(row -> new ItemSet.Stretch(row.ref(), row.run().span()))
+                .map(row -> ItemNumberRange.of(row.ref(), row.run().span()))
                 .toList());
         ItemSet ever = ItemSet.of(unitRepository.packings(unit).stream()
-                .map(step -> new ItemSet.Stretch(step.ref(), new ItemStateRun.Span(step.first(), step.last())))
+                .map(step -> new ItemNumberRange(step.ref(), step.first(), step.last()))
                 .toList());
         Stream<RecallScope> itself = inside.isEmpty() ? Stream.empty() : Stream.of(new RecallScope.OfUnit(unit));
         return Stream.concat(itself, scopes(ever.without(inside)).stream()).toList();
     }
 
     private static List<RecallScope> scopes(ItemSet items) {
-        return AssemblyRecallService.scopes(items.stretches().stream()
-                .map(some -> new TraceOrigin.Stretch(some.ref(), some.span()))
-                .toList());
+        return AssemblyRecallService.scopes(items.stretches());
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.recall;
 
+import com.jitrace.app.text.IndexSpan;
 import java.time.LocalDate;
 
 /**
@@ -21,6 +22,6 @@ public record RecalledSale(
         String region,
         String city) {
     public int items() {
-        return last - first + 1;
+        return new IndexSpan(first, last).count();
     }
 }

@@ -8,10 +8,10 @@ import com.jitrace.app.sync.document.CommitmentOpening;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.SaleQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.LocalDate;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /** Finds the sold items of the recalls in force, in the open database of their brand. */
 @Dependent
 class RecalledSaleFinder {
-    private record Found(long recall, String ref, ItemStateRun.Span items, SaleQueries.Sale sale) {}
+    private record Found(long recall, String ref, IndexSpan items, SaleQueries.Sale sale) {}
 
     private final ReadModelQueries readModelQueries;
     private final ProductRepository productRepository;
@@ -107,8 +107,8 @@ class RecalledSaleFinder {
                                 recall.id(),
                                 products.computeIfAbsent(sale.ref(), this::product),
                                 sale.ref(),
-                                some.span().first(),
-                                some.span().last(),
+                                some.first(),
+                                some.last(),
                                 sale.seller(),
                                 LocalDate.parse(sale.soldOn()),
                                 sale.region(),
@@ -119,8 +119,7 @@ class RecalledSaleFinder {
     }
 
     private Map<String, BitSet> itemsOf(BrandRecall recall) {
-        return new TreeMap<>(new RecallAffectedItemFinder(recallQueries, unitRepository, readModelQueries)
-                .indices(RecalledGoodsNames.scope(recall.inForce())));
+        return new TreeMap<>(recallQueries.coverageOf(recall.inForce()).items());
     }
 
     /** @param party "" for the brand */
@@ -165,7 +164,7 @@ class RecalledSaleFinder {
                             first = open.nextSetBit(first)) {
                         int last = Math.min(sale.lastIndex(), open.nextClearBit(first) - 1);
                         if (party.isEmpty() || party.equals(sale.author()) || party.equals(sale.seller())) {
-                            found.add(new Found(recall, ref, new ItemStateRun.Span(first, last), sale));
+                            found.add(new Found(recall, ref, new IndexSpan(first, last), sale));
                         }
                         open.clear(first, last + 1);
                     }

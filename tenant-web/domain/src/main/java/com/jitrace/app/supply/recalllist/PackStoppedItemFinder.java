@@ -15,7 +15,8 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemRangeQueries;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.spi.Act;
 import com.jitrace.spi.ProcessStep;
 import com.jitrace.spi.Values;
@@ -112,7 +113,7 @@ class PackStoppedItemFinder {
         }
 
         void add(String ref) {
-            List<ItemStateRun.Span> spans = databases.readOnly(brand, () -> itemsToAskAbout(ref));
+            List<IndexSpan> spans = databases.readOnly(brand, () -> itemsToAskAbout(ref));
             if (spans.isEmpty()) {
                 return;
             }
@@ -129,12 +130,12 @@ class PackStoppedItemFinder {
             }
         }
 
-        private List<ItemStateRun.Span> itemsToAskAbout(String ref) {
+        private List<IndexSpan> itemsToAskAbout(String ref) {
             if (packs.missing().isEmpty() && !packItemContextFactory.concerns(query, ref, packs.retaining())) {
                 return List.of();
             }
-            List<ItemStateRun.Span> steps = itemEventRepository.businessSteps(ref, stepsLeft + 1);
-            List<ItemStateRun.Span> stock = itemRangeQueries.inStock(ref, rangesLeft + 1);
+            List<IndexSpan> steps = itemEventRepository.businessSteps(ref, stepsLeft + 1);
+            List<IndexSpan> stock = itemRangeQueries.inStock(ref, rangesLeft + 1);
             boolean fits = stock.size() <= rangesLeft && steps.size() <= stepsLeft;
             rangesLeft = Math.max(0, rangesLeft - stock.size());
             if (fits) {
@@ -142,20 +143,20 @@ class PackStoppedItemFinder {
                 return stock;
             }
             // each item of such a step may have a journey of its own, so it counts as a step
-            List<ItemSet.Stretch> withSteps = new ArrayList<>();
-            for (ItemStateRun.Span step : steps) {
-                ItemSet.Stretch items = new ItemSet.Stretch(ref, step);
+            List<ItemNumberRange> withSteps = new ArrayList<>();
+            for (IndexSpan step : steps) {
+                ItemNumberRange items = ItemNumberRange.of(ref, step);
                 if (items.count() <= stepsLeft) {
                     stepsLeft -= items.count();
                     withSteps.add(items);
                 }
             }
             return ItemSet.of(withSteps).stretches().stream()
-                    .map(ItemSet.Stretch::span)
+                    .map(ItemNumberRange::span)
                     .toList();
         }
 
-        private void stop(String ref, ItemStateRun.Span items) {
+        private void stop(String ref, IndexSpan items) {
             stopped.computeIfAbsent(ref, first -> new BitSet()).set(items.first(), items.last() + 1);
         }
 

@@ -14,6 +14,7 @@ import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.PartOriginQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -69,7 +70,7 @@ final class CertifiedPartReader {
         Batch batch = new Batch(
                 ref,
                 certified.get().productId(),
-                new ItemStateRun.Span(runs.getFirst().first(), runs.getLast().last()),
+                new IndexSpan(runs.getFirst().first(), runs.getLast().last()),
                 runs);
         return runs.stream()
                 .filter(run -> !run.state().status().isEmpty())
@@ -92,7 +93,7 @@ final class CertifiedPartReader {
         private final Map<Integer, PartOriginQueries.Making> makings = new HashMap<>();
         private final Map<Integer, GatePartRecordQueries.RecordFacts> recorded = new HashMap<>();
 
-        Batch(String ref, String product, ItemStateRun.Span span, List<ItemStateRun> runs) {
+        Batch(String ref, String product, IndexSpan span, List<ItemStateRun> runs) {
             this.ref = ref;
             this.product = product;
             this.approved = !supplierCodeBatchRepository.isFromWithdrawnSource(ref);

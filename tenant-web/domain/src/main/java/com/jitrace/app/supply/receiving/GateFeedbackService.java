@@ -11,8 +11,8 @@ import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.GateVerdictKind;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.text.BilingualText;
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -44,7 +44,7 @@ public class GateFeedbackService {
             List<GateRefusalReason> reasons,
             List<SpecificationDeviation> findings,
             int parts,
-            ItemStateRun.Span among,
+            IndexSpan among,
             long at,
             BilingualText ruleText) {}
 

@@ -11,8 +11,8 @@ import com.jitrace.app.supply.decision.GateVerdictKind;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.hold.PartHold;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.text.BilingualText;
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -238,7 +238,7 @@ class GatePartStateRepository {
                                 .toList(),
                         SpecificationDeviation.read(row.getString("findings")),
                         row.getInt("parts"),
-                        new ItemStateRun.Span(row.getInt("first"), row.getInt("last")),
+                        new IndexSpan(row.getInt("first"), row.getInt("last")),
                         row.getLong("at"),
                         new BilingualText(row.getString("rule_text"), row.getString("rule_text_chinese"))));
     }

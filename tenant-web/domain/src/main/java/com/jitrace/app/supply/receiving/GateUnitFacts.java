@@ -5,7 +5,7 @@ import com.jitrace.app.supply.decision.GateScanFacts;
 import com.jitrace.app.supply.decision.GateUnitDecision;
 import com.jitrace.app.supply.decision.ScannedUnitFacts;
 import com.jitrace.app.supply.gate.GatePartNumberCoverage;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -41,7 +41,7 @@ record GateUnitFacts(
                                 parts.stream()
                                         .map(part -> new ScannedUnitFacts.Stretch(
                                                 part.item().ref(),
-                                                new ItemStateRun.Span(
+                                                new IndexSpan(
                                                         part.item().index(),
                                                         part.item().index()),
                                                 part.allFacts())),

@@ -12,8 +12,8 @@ import com.jitrace.app.supply.hold.PartHoldChangedEvent;
 import com.jitrace.app.supply.hold.PartHoldRepository;
 import com.jitrace.app.supply.hold.StandardHoldReasons;
 import com.jitrace.app.supply.part.PartRepository;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -136,7 +136,7 @@ class LotInspector {
                 .orElseThrow();
         ItemSet held = ItemSet.of(partHoldRepository.inForceFor(cause).stream()
                 .map(PartHold::target)
-                .map(one -> new ItemSet.Stretch(one.target(), new ItemStateRun.Span(one.first(), one.last())))
+                .map(one -> new ItemNumberRange(one.target(), one.first(), one.last()))
                 .toList());
         ItemSet later = lot(part).parts().without(held);
         if (!later.isEmpty()) {
@@ -165,8 +165,7 @@ class LotInspector {
             return new Lot(
                     recorded.getFirst().lot(),
                     ItemSet.of(recorded.stream()
-                            .map(range -> new ItemSet.Stretch(
-                                    range.ref(), new ItemStateRun.Span(range.firstIndex(), range.lastIndex())))
+                            .map(range -> new ItemNumberRange(range.ref(), range.firstIndex(), range.lastIndex()))
                             .toList()));
         }
         String onChain = readModelQueries.state(item.ref(), item.index()).lot();
@@ -184,7 +183,7 @@ class LotInspector {
                         .map(ProductionLot::label)
                         .orElse(""),
                 ItemSet.of(readModelQueries.madeIn(onChain).stream()
-                        .map(row -> new ItemSet.Stretch(row.ref(), row.run().span()))
+                        .map(row -> ItemNumberRange.of(row.ref(), row.run().span()))
                         .toList()));
     }
 }

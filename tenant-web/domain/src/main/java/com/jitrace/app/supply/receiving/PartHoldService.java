@@ -16,9 +16,9 @@ import com.jitrace.app.supply.hold.PartHoldChangedEvent;
 import com.jitrace.app.supply.hold.PartHoldRepository;
 import com.jitrace.app.supply.hold.StandardHoldReasons;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -159,8 +159,7 @@ public class PartHoldService {
         Map<String, PartHold.Target> byId = items.stretches().stream()
                 .collect(Collectors.toMap(
                         some -> idGenerator.next(),
-                        some -> PartHold.Target.ofItems(
-                                some.ref(), some.span().first(), some.span().last())));
+                        some -> PartHold.Target.ofItems(some.ref(), some.first(), some.last())));
         partHoldRepository.placeFor(cause, byId, reason, clock.millis());
         return byId.keySet();
     }
@@ -169,7 +168,7 @@ public class PartHoldService {
     public void narrow(String cause, ItemSet kept, String reason) {
         receivingGateRepository.lockAll();
         ItemSet held = ItemSet.of(partHoldRepository.liftFor(cause, clock.millis()).stream()
-                .map(one -> new ItemSet.Stretch(one.target(), new ItemStateRun.Span(one.first(), one.last())))
+                .map(one -> new ItemNumberRange(one.target(), one.first(), one.last()))
                 .toList());
         holdFor(cause, held.and(kept), reason);
         held.refs().forEach(ref -> gatePartStateRepository.lifted(PartHold.Target.ofItems(ref, 0, Integer.MAX_VALUE)));

@@ -3,7 +3,6 @@ package com.jitrace.app.supply.receiving;
 import com.jitrace.app.goods.despatch.DespatchNumberQueries;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.supply.part.SupplierCodeBatchRepository;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.JourneyGrouper;
 import com.jitrace.chain.entry.BatchItems;
@@ -24,11 +23,11 @@ import org.hibernate.Session;
 @Dependent
 public class PartOrderDeliveryRepository {
     /** The condition that the row {@code p} of {@code receiving_part} is a part that is in. */
-    public static final Sql IS_IN = Sql.of(
+    private static final Sql IS_IN = Sql.of(
             "p.state = 'IN' AND NOT EXISTS (SELECT 1 FROM outbox b WHERE b.id = p.outbox_id AND b.state = 'REFUSED')");
 
-    private static final Sql SUPPLIERS =
-            Sql.of("sender, (?)", SupplierCodeBatchRepository.drawerOf(Sql.of("receiving_part.ref")));
+    private static final Sql SUPPLIERS = Sql.of(
+            "sender, (SELECT a.party_id FROM part_draw d JOIN part_allotment a ON a.id = d.allotment_id WHERE d.ref = receiving_part.ref)");
 
     private static final String OPEN = """
         SELECT o.id, o.party_id, o.product_id,
@@ -41,6 +40,9 @@ public class PartOrderDeliveryRepository {
         UPDATE receiving_part SET order_id = ? WHERE ? AND state = 'IN' AND order_id = 0 AND ? IN (?) AND product_id = ?
           AND NOT EXISTS (SELECT 1 FROM part_order n WHERE n.party_id = ? AND n.product_id = ? AND n.id <> ? AND n.number = ?)
         ORDER BY EXISTS (SELECT 1 FROM part_order n WHERE n.id = ? AND n.number = ?) DESC, ref, item_index LIMIT ?""";
+
+    /** Counts the accepted parts of an order, and those of them that came by its due day. */
+    public record Delivered(long orderId, int pieces, int inTime) {}
 
     private record Open(long id, String partyId, String productId, int missing) {}
 
@@ -56,6 +58,16 @@ public class PartOrderDeliveryRepository {
         this.journeyGrouper = journeyGrouper;
         this.despatchNumberQueries = despatchNumberQueries;
         this.session = session;
+    }
+
+    /** Returns a row for each of these orders that has accepted parts. */
+    public List<Delivered> delivered(List<Long> orderIds) {
+        return Sql.of(
+                        "SELECT o.id AS order_id, COUNT(*) AS pieces, SUM(p.changed_at DIV 86400000 <= o.due_day) AS in_time"
+                                + " FROM part_order o JOIN receiving_part p ON p.order_id = o.id WHERE o.id IN (?) AND ? GROUP BY o.id",
+                        orderIds,
+                        IS_IN)
+                .list(session, Delivered.class);
     }
 
     void book(Sql parts) {
@@ -99,7 +111,7 @@ public class PartOrderDeliveryRepository {
         List<Sql> cases = new ArrayList<>();
         for (BatchItems some : ItemSet.of(items).items()) {
             for (JourneyGrouper.SharedJourney journey :
-                    journeyGrouper.of(some.batch(), ItemStateRun.Span.of(some), Set.of())) {
+                    journeyGrouper.of(some.batch(), ItemStateRun.spansOf(some), Set.of())) {
                 journey.events().reversed().stream()
                         .filter(step -> step.act().equals("ship") && !step.isToItself())
                         .findFirst()

@@ -45,10 +45,10 @@ public class WaitingPartQueries {
     public static final int ROWS_MAX = 100;
 
     /** The rows {@code p} of the parts that gates have seen, with their runs {@code r}; sold parts may be missing. */
-    public static final Sql WITH_RUNS =
+    private static final Sql WITH_RUNS =
             Sql.of("receiving_part p ?", WhereaboutsQueries.joinRunOf("p.ref", "p.item_index"));
 
-    private static final String LYING = """
+    private static final String WAITING_AT_GATES = """
         ? WHERE p.state IN ('ASIDE', 'MEASURE', 'FETCH') AND r.status = 'released'
           AND (r.addressee = ? OR p.reasons = 'PUT_ASIDE' AND r.custodian = ? AND r.addressee = '')""";
     private static final Sql GOODS = Sql.of("IF(p.unit_id = '', CONCAT(p.ref, '/', p.item_index), p.unit_id)");
@@ -144,21 +144,28 @@ public class WaitingPartQueries {
         this.session = session;
     }
 
-    /** The tables and the condition for the rows {@code p} of the parts that lie at a gate now, with their runs {@code r}. */
-    public static Sql lying(String brandParty) {
-        return Sql.of(LYING, WITH_RUNS, brandParty, brandParty);
+    /** The tables and the condition for the rows {@code p} of the parts that wait at a gate, with their runs {@code r}. */
+    private static Sql waitingAtGates(String brandParty) {
+        return Sql.of(WAITING_AT_GATES, WITH_RUNS, brandParty, brandParty);
     }
 
-    /** The number of parts and units that lie at any gate. */
+    /** Counts the parts of these batches that wait at a gate and are not received yet, in the caller's transaction. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+    public long countNotReceived(String brandParty, List<String> refs) {
+        return Sql.of("SELECT COUNT(*) FROM ? AND r.addressee <> '' AND p.ref IN (?)", waitingAtGates(brandParty), refs)
+                .number(session);
+    }
+
+    /** Counts the parts and units that wait at any gate. */
     public long count() {
         OrganisationParties self = partFactCollector.self(user.required().organisation());
         return databases.inTransaction(
                 self.organisation(),
-                () -> Sql.of("SELECT COUNT(DISTINCT ?) FROM ?", GOODS, lying(self.brandParty()))
+                () -> Sql.of("SELECT COUNT(DISTINCT ?) FROM ?", GOODS, waitingAtGates(self.brandParty()))
                         .number(session));
     }
 
-    /** What lies at any gate, newest first. */
+    /** Lists what waits at any gate, newest first. */
     public ListRows<WaitingPart> page(ListQuery query) {
         OrganisationParties self = partFactCollector.self(user.required().organisation());
         SqlList list = new SqlList(
@@ -166,7 +173,7 @@ public class WaitingPartQueries {
                         Sql.of(
                                 "(" + ROWS + ") lying WHERE ?",
                                 GOODS,
-                                lying(self.brandParty()),
+                                waitingAtGates(self.brandParty()),
                                 true,
                                 matching(self.organisation(), query.text())),
                         "since DESC, ref, item")
@@ -242,7 +249,7 @@ public class WaitingPartQueries {
                             "SELECT subject FROM approval_request WHERE kind = ? AND state = 'WAITING'",
                             GateOverrideService.KIND)
                     .texts(session);
-            return Sql.of(ROWS + " ORDER BY ?", GOODS, lying(self.brandParty()), wanted, order)
+            return Sql.of(ROWS + " ORDER BY ?", GOODS, waitingAtGates(self.brandParty()), wanted, order)
                     .list(session, row -> read(row, asked));
         });
     }

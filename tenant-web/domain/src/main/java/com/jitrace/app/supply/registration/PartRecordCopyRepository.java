@@ -4,7 +4,7 @@ import com.jitrace.app.supply.part.ConfidentialValueOpening;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.sync.outbox.OutboxMessage;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -74,7 +74,7 @@ class PartRecordCopyRepository {
                         "select r.firstIndex, r.lastIndex from StoredPartRecord r where r.ref = :ref and r.firstIndex <= :last"
                                 + " and r.lastIndex >= :first and not exists (select o.id from OutboxMessage o"
                                 + " where o.id = r.outboxId and o.state = :refused)",
-                        ItemStateRun.Span.class)
+                        IndexSpan.class)
                 .setParameter("ref", within.ref())
                 .setParameter("first", within.first())
                 .setParameter("last", within.last())

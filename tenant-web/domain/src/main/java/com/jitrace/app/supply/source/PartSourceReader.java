@@ -20,7 +20,8 @@ import com.jitrace.app.supply.link.StandInOriginService;
 import com.jitrace.app.supply.part.PartRecordOrigin;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredPartRecord;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -66,7 +67,7 @@ public class PartSourceReader {
 
     /** Those of these items, at most some hundred, that are parts supplied to the signed-in manufacturer. Their labels are short, because anybody who may trace can count through the item numbers. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
-    public List<PartSource> read(String ref, ItemStateRun.Span items) {
+    public List<PartSource> read(String ref, IndexSpan items) {
         SignedInUser who = unitOfWork.user();
         return READERS.stream().anyMatch(who::has) ? read(who.organisation(), ref, items) : List.of();
     }
@@ -76,17 +77,17 @@ public class PartSourceReader {
     public ItemSet withLabels(ItemSet items) {
         return items.without(ItemSet.of(unitOfWork.readOnly(() -> items.refs().stream()
                 .flatMap(ref -> partRepository.sheetBoxes(ref).stream())
-                .map(box -> new ItemSet.Stretch(box.ref(), new ItemStateRun.Span(box.first(), box.last())))
+                .map(box -> new ItemNumberRange(box.ref(), box.first(), box.last()))
                 .toList())));
     }
 
     /** The source of a manufacturer's part, with its short label. The caller decides what of it the reader may know. */
     public Optional<PartSource> find(IssuedItem part) {
-        return read(part.brand(), part.ref(), new ItemStateRun.Span(part.index(), part.index())).stream()
+        return read(part.brand(), part.ref(), new IndexSpan(part.index(), part.index())).stream()
                 .findFirst();
     }
 
-    private List<PartSource> read(OrganisationId manufacturer, String ref, ItemStateRun.Span items) {
+    private List<PartSource> read(OrganisationId manufacturer, String ref, IndexSpan items) {
         if (itemCodeAccessService
                 .findBatch(ref)
                 .filter(batch -> batch.brand().equals(manufacturer))
@@ -106,12 +107,12 @@ public class PartSourceReader {
     /** With its whole label, for an item that the signed-in manufacturer has scanned. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
     public Optional<PartSource> of(StoredPartRecord record, int index) {
-        return sources(unitOfWork.user().organisation(), record, new ItemStateRun.Span(index, index), true).stream()
+        return sources(unitOfWork.user().organisation(), record, new IndexSpan(index, index), true).stream()
                 .findFirst();
     }
 
     private List<PartSource> sources(
-            OrganisationId manufacturer, StoredPartRecord record, ItemStateRun.Span items, boolean wholeLabels) {
+            OrganisationId manufacturer, StoredPartRecord record, IndexSpan items, boolean wholeLabels) {
         return partnerLookup
                 .directory(manufacturer)
                 .find(record.authorParty())
@@ -123,7 +124,7 @@ public class PartSourceReader {
             OrganisationId manufacturer,
             StoredPartRecord record,
             String supplier,
-            ItemStateRun.Span items,
+            IndexSpan items,
             boolean wholeLabels) {
         String ref = record.ref();
         Optional<String> brand =

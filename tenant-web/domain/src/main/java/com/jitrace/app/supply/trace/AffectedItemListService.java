@@ -84,8 +84,8 @@ public class AffectedItemListService {
         Map<String, BitSet> byRef = new TreeMap<>();
         found.items()
                 .stretches()
-                .forEach(some -> byRef.computeIfAbsent(some.ref(), ref -> new BitSet())
-                        .set(some.span().first(), some.span().last() + 1));
+                .forEach(some ->
+                        byRef.computeIfAbsent(some.ref(), ref -> new BitSet()).set(some.first(), some.last() + 1));
         return found.cut()
                 ? Optional.empty()
                 : Optional.of(out -> {

@@ -23,7 +23,7 @@ public class AffectedProductService {
                     (AffectedProducts.Row row) -> row.delivery().customer().isEmpty())
             .thenComparing(row -> row.delivery().customer())
             .thenComparing(row -> row.items().ref())
-            .thenComparingInt(row -> row.items().span().first());
+            .thenComparingInt(row -> row.items().first());
 
     private final UnitOfWork unitOfWork;
     private final WhereUsedFinder whereUsedFinder;
@@ -77,11 +77,7 @@ public class AffectedProductService {
                 TraceOrigin.of(ItemSet.of(ref, both))
                         .items()
                         .forEach(some -> rows.add(new AffectedProducts.Row(
-                                some,
-                                product,
-                                status,
-                                group.delivery(),
-                                !containers.get(some.span().first()))));
+                                some, product, status, group.delivery(), !containers.get(some.first()))));
             });
         }
         return rows;

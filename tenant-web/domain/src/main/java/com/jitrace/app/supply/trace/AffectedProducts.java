@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.text.Texts;
 import java.util.List;
 
@@ -19,8 +20,7 @@ public record AffectedProducts(List<Row> rows, boolean cut) {
      * @param status as in {@link com.jitrace.app.sync.readmodel.ItemState}
      * @param isNamed whether they are among the goods at which the trace starts
      */
-    public record Row(
-            TraceOrigin.Stretch items, String product, String status, ProductDelivery delivery, boolean isNamed) {
+    public record Row(ItemNumberRange items, String product, String status, ProductDelivery delivery, boolean isNamed) {
         /** Goods that have left are no longer in the reader's stock, whether they have arrived or not. */
         public String state(Texts texts) {
             return texts.say(

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.goods.lot.MaterialMeasureUnit;
 import com.jitrace.app.sync.readmodel.InstalledPartRange;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -26,7 +26,7 @@ record AssemblyGraphSearch(List<Step> steps, boolean more, boolean deeper) {
     sealed interface Found permits Near, Counted {}
 
     /** Items with the entries that built them in and took them out; both are {@link InstalledPartRange.Deed#UNTOLD} for a start. */
-    record Near(TraceOrigin.Stretch items, InstalledPartRange.Deed in, InstalledPartRange.Deed out) implements Found {}
+    record Near(ItemNumberRange items, InstalledPartRange.Deed in, InstalledPartRange.Deed out) implements Found {}
 
     /** Counted pieces of a lot in an item. */
     record Counted(String lot, long pieces, MaterialMeasureUnit unit, InstalledPartRange.Deed in) implements Found {}
@@ -34,21 +34,21 @@ record AssemblyGraphSearch(List<Step> steps, boolean more, boolean deeper) {
     /** Finds the parts or the parents of items. */
     interface Neighbours {
         /** One list for each range of items, with at most {@code foundMax} elements. */
-        List<List<Found>> of(List<TraceOrigin.Stretch> level, int foundMax);
+        List<List<Found>> of(List<ItemNumberRange> level, int foundMax);
     }
 
-    static AssemblyGraphSearch from(List<TraceOrigin.Stretch> start, Neighbours neighbours, int nodesMax) {
+    static AssemblyGraphSearch from(List<ItemNumberRange> start, Neighbours neighbours, int nodesMax) {
         List<Step> steps = new ArrayList<>();
-        Set<TraceOrigin.Stretch> seen = new HashSet<>();
+        Set<ItemNumberRange> seen = new HashSet<>();
         List<Integer> level = new ArrayList<>();
         boolean more = start.size() > nodesMax;
-        for (TraceOrigin.Stretch items : start.subList(0, Math.min(start.size(), nodesMax))) {
+        for (ItemNumberRange items : start.subList(0, Math.min(start.size(), nodesMax))) {
             seen.add(items);
             level.add(steps.size());
             steps.add(new Step(-1, 0, new Near(items, InstalledPartRange.Deed.UNTOLD, InstalledPartRange.Deed.UNTOLD)));
         }
         for (int depth = 1; depth <= DEPTH_MAX && !level.isEmpty() && !more; depth++) {
-            List<TraceOrigin.Stretch> here = level.stream()
+            List<ItemNumberRange> here = level.stream()
                     .map(i -> ((Near) steps.get(i).found()).items())
                     .toList();
             List<List<Found>> found = neighbours.of(here, nodesMax + 1);
@@ -72,11 +72,11 @@ record AssemblyGraphSearch(List<Step> steps, boolean more, boolean deeper) {
         return new AssemblyGraphSearch(List.copyOf(steps), more, deeper);
     }
 
-    static TraceOrigin.Stretch part(InstalledPartRange use) {
-        return new TraceOrigin.Stretch(use.ref(), use.parts());
+    static ItemNumberRange part(InstalledPartRange use) {
+        return ItemNumberRange.of(use.ref(), use.parts());
     }
 
-    static TraceOrigin.Stretch parent(InstalledPartRange use) {
-        return new TraceOrigin.Stretch(use.parentRef(), new ItemStateRun.Span(use.parentIndex(), use.parentIndex()));
+    static ItemNumberRange parent(InstalledPartRange use) {
+        return new ItemNumberRange(use.parentRef(), use.parentIndex(), use.parentIndex());
     }
 }

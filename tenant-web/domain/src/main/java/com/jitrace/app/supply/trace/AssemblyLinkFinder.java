@@ -7,6 +7,7 @@ import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
 import com.jitrace.app.sync.readmodel.CountedPartsMovement;
 import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.sync.readmodel.PartQueries;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ public class AssemblyLinkFinder {
     }
 
     /** What is or was built into these items. */
-    List<List<AssemblyGraphSearch.Found>> parts(List<TraceOrigin.Stretch> level, int foundMax) {
+    List<List<AssemblyGraphSearch.Found>> parts(List<ItemNumberRange> level, int foundMax) {
         return each(level, (genealogy, items) -> {
             List<AssemblyGraphSearch.Found> found = new ArrayList<>();
             for (InstalledPartRange use : genealogy.partsOf(items.ref(), items.span(), foundMax)) {
@@ -59,7 +60,7 @@ public class AssemblyLinkFinder {
     }
 
     /** The items into which these are or were built. */
-    List<List<AssemblyGraphSearch.Found>> uses(List<TraceOrigin.Stretch> level, int foundMax) {
+    List<List<AssemblyGraphSearch.Found>> uses(List<ItemNumberRange> level, int foundMax) {
         return each(
                 level,
                 (genealogy, items) -> genealogy.usesOf(items.ref(), items.span(), foundMax).stream()
@@ -69,8 +70,8 @@ public class AssemblyLinkFinder {
     }
 
     private List<List<AssemblyGraphSearch.Found>> each(
-            List<TraceOrigin.Stretch> level,
-            BiFunction<PartQueries, TraceOrigin.Stretch, List<AssemblyGraphSearch.Found>> question) {
+            List<ItemNumberRange> level,
+            BiFunction<PartQueries, ItemNumberRange, List<AssemblyGraphSearch.Found>> question) {
         Map<Optional<OrganisationId>, List<Integer>> byBrand = new LinkedHashMap<>();
         for (int i = 0; i < level.size(); i++) {
             byBrand.computeIfAbsent(codeBatchIssuerRepository.owner(level.get(i).ref()), brand -> new ArrayList<>())

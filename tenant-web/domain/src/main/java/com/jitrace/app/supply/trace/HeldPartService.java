@@ -15,6 +15,8 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -74,8 +76,7 @@ public class HeldPartService {
                         .map(origin -> held.and(origin.pieces()))
                         .orElse(ItemSet.NONE);
         List<ItemReference> items = wanted.stretches().stream()
-                .flatMap(some -> IntStream.rangeClosed(
-                                some.span().first(), some.span().last())
+                .flatMap(some -> IntStream.rangeClosed(some.first(), some.last())
                         .mapToObj(index -> new ItemReference(some.ref(), index)))
                 .limit(PARTS_MAX)
                 .toList();
@@ -83,7 +84,7 @@ public class HeldPartService {
     }
 
     private HeldPart read(ItemReference item) {
-        ItemStateRun.Span one = new ItemStateRun.Span(item.index(), item.index());
+        IndexSpan one = new IndexSpan(item.index(), item.index());
         String product = productNameService.find(item.batch()).orElse("");
         Optional<PartSource> source = sources.read(item.batch(), one).stream().findFirst();
         return unitOfWork.inTransaction(() -> {
@@ -102,23 +103,21 @@ public class HeldPartService {
                 partHoldRepository.allInForce().stream().flatMap(this::items).toList());
     }
 
-    private Stream<ItemSet.Stretch> items(PartHold.Target hold) {
+    private Stream<ItemNumberRange> items(PartHold.Target hold) {
         if (hold.scope().equals(PartHold.LOT)) {
             return partQueries.itemsOf(hold.target()).stream()
-                    .map(row -> new ItemSet.Stretch(row.ref(), row.run().span()));
+                    .map(row -> ItemNumberRange.of(row.ref(), row.run().span()));
         }
         return ItemStateRun.within(
                         readModelQueries.runs(hold.target(), hold.first(), hold.last()), hold.first(), hold.last())
                 .stream()
                 .filter(run -> !NOT_IN_STORE.contains(run.state().status()))
-                .map(run -> new ItemSet.Stretch(hold.target(), run.span()));
+                .map(run -> ItemNumberRange.of(hold.target(), run.span()));
     }
 
     /** The item that this one is built into, like 7F3KQ/12; or "". */
     private String around(ItemReference item) {
-        return partQueries
-                .usesOf(item.batch(), new ItemStateRun.Span(item.index(), item.index()), Trace.NODES_MAX)
-                .stream()
+        return partQueries.usesOf(item.batch(), new IndexSpan(item.index(), item.index()), Trace.NODES_MAX).stream()
                 .filter(InstalledPartRange::inside)
                 .map(use -> use.parentRef() + "/" + use.parentIndex())
                 .findFirst()

@@ -2,6 +2,7 @@ package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.text.ItemNumberRange;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,7 +41,7 @@ public record ItemStateCounts(List<Standing> all) {
         return state.status().equals(ItemState.SOLD) && !state.region().isEmpty() ? state.region() : state.place();
     }
 
-    static ItemStateCounts read(ItemRunRepository itemRunRepository, TraceOrigin.Stretch items) {
+    static ItemStateCounts read(ItemRunRepository itemRunRepository, ItemNumberRange items) {
         Map<Standing, Long> counted = new LinkedHashMap<>();
         long told = 0;
         for (Map.Entry<ItemState, Long> group :

@@ -10,6 +10,7 @@ import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.Comparator;
@@ -50,8 +51,8 @@ class NumberedLotFinder {
             if (!id.isEmpty()) {
                 return id;
             }
-            ItemSet.Stretch first = items.stretches().getFirst();
-            return OF_ITEM + first.ref() + "/" + first.span().first();
+            ItemNumberRange first = items.stretches().getFirst();
+            return OF_ITEM + first.ref() + "/" + first.first();
         }
     }
 
@@ -116,7 +117,7 @@ class NumberedLotFinder {
                         "",
                         ItemSet.of(partQueries.itemsOf(id).stream()
                                 .map(row ->
-                                        new ItemSet.Stretch(row.ref(), row.run().span()))
+                                        ItemNumberRange.of(row.ref(), row.run().span()))
                                 .toList()),
                         !partQueries.flowsOf(id, 1).isEmpty()))
                 .filter(lot -> lot.counted() || !lot.items().isEmpty())
@@ -150,8 +151,7 @@ class NumberedLotFinder {
                         some.getFirst().productId(),
                         some.getFirst().authorParty(),
                         visible(ItemSet.of(some.stream()
-                                        .map(record -> new ItemSet.Stretch(
-                                                record.ref(), new ItemStateRun.Span(record.first(), record.last())))
+                                        .map(record -> new ItemNumberRange(record.ref(), record.first(), record.last()))
                                         .toList())
                                 .stretches()),
                         false))
@@ -160,18 +160,13 @@ class NumberedLotFinder {
     }
 
     /** Those of these items that the organisation may see. */
-    ItemSet visible(List<ItemSet.Stretch> named) {
+    ItemSet visible(List<ItemNumberRange> named) {
         return ItemSet.of(named.stream()
                 .flatMap(some -> ItemStateRun.within(
-                                readModelQueries.runs(
-                                        some.ref(),
-                                        some.span().first(),
-                                        some.span().last()),
-                                some.span().first(),
-                                some.span().last())
+                                readModelQueries.runs(some.ref(), some.first(), some.last()), some.first(), some.last())
                         .stream()
                         .filter(run -> !run.state().status().isEmpty())
-                        .map(run -> new ItemSet.Stretch(some.ref(), run.span())))
+                        .map(run -> ItemNumberRange.of(some.ref(), run.span())))
                 .toList());
     }
 }

@@ -9,6 +9,7 @@ import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -70,13 +71,13 @@ public class TraceAffectedItemCountService {
 
     /** One query for all stops of a batch. */
     private Map<String, BitSet> usedByBatch(Trace trace) {
-        Map<String, ItemStateRun.Span> hulls = new HashMap<>();
+        Map<String, IndexSpan> hulls = new HashMap<>();
         for (TraceNode node : trace.nodes()) {
             if (node.content() instanceof TraceNode.Items stop) {
                 hulls.merge(
                         stop.items().ref(),
                         stop.items().span(),
-                        (one, other) -> new ItemStateRun.Span(
+                        (one, other) -> new IndexSpan(
                                 Math.min(one.first(), other.first()), Math.max(one.last(), other.last())));
             }
         }
@@ -87,7 +88,7 @@ public class TraceAffectedItemCountService {
 
     private Warning of(BlockedPartFinder blocked, TraceNode.Items stop, BitSet used) {
         String ref = stop.items().ref();
-        ItemStateRun.Span span = stop.items().span();
+        IndexSpan span = stop.items().span();
         String product =
                 readModelQueries.batch(ref).map(CertifiedBatch::productId).orElse("");
         List<ItemStateRun> runs = stop.count() == 1 || !blocked.mayConcern(product, ref)

@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import org.hibernate.Session;
@@ -17,7 +18,7 @@ class TraceLotQueries {
     }
 
     /** The lots that the makers' records name; neighbouring parts may be of several. */
-    String recordedLots(TraceOrigin.Stretch items, TraceStopReader.Told told) {
+    String recordedLots(ItemNumberRange items, TraceStopReader.Told told) {
         return items.count() == 1 || told.records() == 0
                 ? told.lot()
                 : String.join(
@@ -25,8 +26,8 @@ class TraceLotQueries {
                         Sql.of(
                                         "SELECT DISTINCT lot FROM part_record WHERE ref = ? AND first_index <= ? AND last_index >= ? AND lot <> '' ORDER BY lot",
                                         items.ref(),
-                                        items.span().last(),
-                                        items.span().first())
+                                        items.last(),
+                                        items.first())
                                 .texts(session));
     }
 

@@ -2,6 +2,7 @@ package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.text.ItemNumberRange;
 import java.util.Optional;
 
 /**
@@ -30,7 +31,7 @@ public record TraceNode(
      * @param records number of records with measurements and documents that this organisation has
      */
     public record Items(
-            TraceOrigin.Stretch items,
+            ItemNumberRange items,
             String product,
             ItemState state,
             ItemStateCounts standings,

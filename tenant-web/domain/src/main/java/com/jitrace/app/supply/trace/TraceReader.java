@@ -13,6 +13,7 @@ import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -60,13 +61,12 @@ class TraceReader {
     }
 
     /** The journey of the first of these items. */
-    List<ItemJourneyStep> journey(OrganisationId self, TraceOrigin.Stretch items) {
-        return databases.inTransaction(
-                self, () -> readModelQueries.journey(items.ref(), items.span().first()));
+    List<ItemJourneyStep> journey(OrganisationId self, ItemNumberRange items) {
+        return databases.inTransaction(self, () -> readModelQueries.journey(items.ref(), items.first()));
     }
 
     /** The items whose codes this brand issued. */
-    List<TraceOrigin.Stretch> issuedBy(OrganisationId brand, List<TraceOrigin.Stretch> items) {
+    List<ItemNumberRange> issuedBy(OrganisationId brand, List<ItemNumberRange> items) {
         return databases.inTransaction(
                 brand,
                 () -> items.stream()
@@ -76,10 +76,10 @@ class TraceReader {
 
     Trace trace(OrganisationId self, TraceOrigin origin, AssemblyGraphSearch.Neighbours neighbours) {
         AssemblyGraphSearch walk = AssemblyGraphSearch.from(origin.items(), neighbours, Trace.NODES_MAX);
-        Map<TraceOrigin.Stretch, TraceStopReader.Told> told =
+        Map<ItemNumberRange, TraceStopReader.Told> told =
                 databases.inTransaction(self, () -> traceStopReader.read(stops(walk)));
         Map<String, String> names = names(
-                told.keySet().stream().map(TraceOrigin.Stretch::ref).distinct().toList());
+                told.keySet().stream().map(ItemNumberRange::ref).distinct().toList());
         return databases.inTransaction(self, () -> {
             List<TraceNode> nodes = new ArrayList<>();
             for (AssemblyGraphSearch.Step step : walk.steps()) {
@@ -103,7 +103,7 @@ class TraceReader {
         });
     }
 
-    private static List<TraceOrigin.Stretch> stops(AssemblyGraphSearch walk) {
+    private static List<ItemNumberRange> stops(AssemblyGraphSearch walk) {
         return walk.steps().stream()
                 .map(AssemblyGraphSearch.Step::found)
                 .filter(AssemblyGraphSearch.Near.class::isInstance)
@@ -125,7 +125,7 @@ class TraceReader {
         return names;
     }
 
-    private TraceNode.Content items(TraceOrigin.Stretch items, TraceStopReader.Told told, Map<String, String> names) {
+    private TraceNode.Content items(ItemNumberRange items, TraceStopReader.Told told, Map<String, String> names) {
         String lot = told.state().lot();
         return new TraceNode.Items(
                 items,

@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -132,18 +133,16 @@ public class TraceService {
 
     /** The named items and everything that now contains some of them, as far as this brand issued it; empty when it knows no such goods. */
     @Allowed(Role.BRAND_ADMIN)
-    public Optional<List<TraceOrigin.Stretch>> findAffected(String typed) {
+    public Optional<List<ItemNumberRange>> findAffected(String typed) {
         return find(typed).map(this::findAffected);
     }
 
     /** The same for goods that were found before. */
     @Allowed(Role.BRAND_ADMIN)
-    public List<TraceOrigin.Stretch> findAffected(TraceOrigin origin) {
+    public List<ItemNumberRange> findAffected(TraceOrigin origin) {
         OrganisationId self = user.required().organisation();
         WhereUsedFinder.Items all = whereUsedFinder.of(self, origin).items();
-        origin.items()
-                .forEach(some ->
-                        all.add(some.ref(), some.span().first(), some.span().last()));
+        origin.items().forEach(some -> all.add(some.ref(), some.first(), some.last()));
         return reader.issuedBy(self, all.stretches());
     }
 }

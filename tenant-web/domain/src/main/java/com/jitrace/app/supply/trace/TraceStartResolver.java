@@ -8,7 +8,6 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -107,8 +106,7 @@ class TraceStartResolver {
         if (some.isOne()) {
             return item(some.ref(), some.first());
         }
-        ItemSet items = numberedLotFinder.visible(
-                List.of(new ItemSet.Stretch(some.ref(), new ItemStateRun.Span(some.first(), some.last()))));
+        ItemSet items = numberedLotFinder.visible(List.of(new ItemNumberRange(some.ref(), some.first(), some.last())));
         return items.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new TraceOrigin(title, "", TraceOrigin.of(items).items()));
@@ -118,10 +116,7 @@ class TraceStartResolver {
         ItemState state = readModelQueries.state(ref, index);
         return state.status().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new TraceOrigin(
-                        ref + "/" + index,
-                        "",
-                        List.of(new TraceOrigin.Stretch(ref, new ItemStateRun.Span(index, index)))));
+                : Optional.of(new TraceOrigin(ref + "/" + index, "", List.of(new ItemNumberRange(ref, index, index))));
     }
 
     private Optional<TraceOrigin> batch(String text) {
@@ -131,8 +126,8 @@ class TraceStartResolver {
         return readModelQueries.batch(text).map(batch -> new TraceOrigin(text, "", List.of(whole(batch))));
     }
 
-    private static TraceOrigin.Stretch whole(CertifiedBatch batch) {
-        return new TraceOrigin.Stretch(batch.ref(), new ItemStateRun.Span(0, batch.count() - 1));
+    private static ItemNumberRange whole(CertifiedBatch batch) {
+        return new ItemNumberRange(batch.ref(), 0, batch.count() - 1);
     }
 
     /** Empty if the number fits no lot, or needs a choice. */

@@ -6,6 +6,8 @@ import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -40,15 +42,15 @@ class TraceStopReader {
     }
 
     /** Returns the visible stops; those that this organisation may not see are left out. */
-    Map<TraceOrigin.Stretch, Told> read(Collection<TraceOrigin.Stretch> stops) {
+    Map<ItemNumberRange, Told> read(Collection<ItemNumberRange> stops) {
         Map<String, SortedSet<Integer>> firsts = new TreeMap<>();
-        stops.forEach(stop -> firsts.computeIfAbsent(stop.ref(), ref -> new TreeSet<>())
-                .add(stop.span().first()));
+        stops.forEach(stop ->
+                firsts.computeIfAbsent(stop.ref(), ref -> new TreeSet<>()).add(stop.first()));
         Map<String, Told> byPlace = new HashMap<>();
         firsts.forEach((ref, indexes) -> sideBySide(indexes).forEach(some -> byPlace.putAll(read(ref, some))));
-        Map<TraceOrigin.Stretch, Told> told = new HashMap<>();
-        for (TraceOrigin.Stretch stop : stops) {
-            Told one = byPlace.get(place(stop.ref(), stop.span().first()));
+        Map<ItemNumberRange, Told> told = new HashMap<>();
+        for (ItemNumberRange stop : stops) {
+            Told one = byPlace.get(place(stop.ref(), stop.first()));
             if (one != null) {
                 told.put(stop, one);
             }
@@ -76,13 +78,13 @@ class TraceStopReader {
     /** Returns the visible items by their {@link #place}. The indexes are in ascending order. */
     private Map<String, Told> read(String ref, List<Integer> indexes) {
         Map<String, Told> told = new HashMap<>();
-        ItemStateRun.Span span = new ItemStateRun.Span(indexes.get(0), indexes.get(indexes.size() - 1));
+        IndexSpan span = new IndexSpan(indexes.get(0), indexes.get(indexes.size() - 1));
         List<ItemStateRun> runs = readModelQueries.runs(ref, span.first(), span.last());
         List<ItemJourneyStep> makings = readModelQueries.makings(ref, span);
         List<StoredPartRecord> records = partRepository.records(ref, span.first(), span.last());
         for (int index : indexes) {
             runs.stream()
-                    .filter(run -> run.first() <= index && index <= run.last())
+                    .filter(run -> run.span().contains(index))
                     .map(ItemStateRun::state)
                     .filter(state -> !state.status().isEmpty())
                     .findFirst()

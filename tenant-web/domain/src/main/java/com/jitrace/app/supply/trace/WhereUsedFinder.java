@@ -7,10 +7,11 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UncodedPartStock;
+import com.jitrace.app.text.IndexSpan;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -67,12 +68,12 @@ public class WhereUsedFinder {
         }
 
         /** The items as ranges, ascending. */
-        List<TraceOrigin.Stretch> stretches() {
-            List<TraceOrigin.Stretch> all = new ArrayList<>();
+        List<ItemNumberRange> stretches() {
+            List<ItemNumberRange> all = new ArrayList<>();
             byRef.forEach((ref, bits) -> {
                 for (int first = bits.nextSetBit(0); first >= 0; ) {
                     int end = bits.nextClearBit(first);
-                    all.add(new TraceOrigin.Stretch(ref, new ItemStateRun.Span(first, end - 1)));
+                    all.add(new ItemNumberRange(ref, first, end - 1));
                     first = bits.nextSetBit(end);
                 }
             });
@@ -107,9 +108,7 @@ public class WhereUsedFinder {
     Found of(OrganisationId self, TraceOrigin origin) {
         Items all = new Items();
         Items level = new Items();
-        origin.items()
-                .forEach(some ->
-                        level.add(some.ref(), some.span().first(), some.span().last()));
+        origin.items().forEach(some -> level.add(some.ref(), some.first(), some.last()));
         Items next = above(level);
         if (!origin.lot().isEmpty()) {
             holders(self, origin.lot()).forEach(name -> {
@@ -133,7 +132,7 @@ public class WhereUsedFinder {
      *
      * @param byParty what each party holds, expects or has built in
      */
-    public record Spread(Map<String, List<TraceOrigin.Stretch>> byParty, boolean anySold) {}
+    public record Spread(Map<String, List<ItemNumberRange>> byParty, boolean anySold) {}
 
     /** The origin's items, and those that now contain something of it. */
     public ItemSet affected(OrganisationId brand, TraceOrigin origin) {
@@ -144,9 +143,7 @@ public class WhereUsedFinder {
 
     private Items withContainers(OrganisationId brand, TraceOrigin origin) {
         Items all = of(brand, origin).items();
-        origin.items()
-                .forEach(some ->
-                        all.add(some.ref(), some.span().first(), some.span().last()));
+        origin.items().forEach(some -> all.add(some.ref(), some.first(), some.last()));
         return all;
     }
 
@@ -157,7 +154,7 @@ public class WhereUsedFinder {
         Function<String, Items> itemsOf = party -> byParty.computeIfAbsent(party, first -> new Items());
         Items sold = new Items();
         all.byRef.forEach((ref, bits) -> databases.inTransaction(brand, () -> {
-            ItemStateRun.Span span = new ItemStateRun.Span(bits.nextSetBit(0), bits.length() - 1);
+            IndexSpan span = new IndexSpan(bits.nextSetBit(0), bits.length() - 1);
             partQueries
                     .fittings(ref, span)
                     .forEach(

@@ -3,9 +3,9 @@ package com.jitrace.app.sync.journey;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -31,9 +31,9 @@ record ItemJourneyStorageChunk(
 
     /** If it has too many steps, all its items are apart. */
     static ItemJourneyStorageChunk read(ItemEventRepository rows, String ref, int number) {
-        ItemStateRun.Span items = new ItemStateRun.Span(number * ITEMS, (number + 1) * ITEMS - 1);
+        IndexSpan items = new IndexSpan(number * ITEMS, (number + 1) * ITEMS - 1);
         List<ItemJourneyStep> shared = rows.longSteps(ref, items, SHARED_STEPS_MAX);
-        List<ItemStateRun.Span> apart = rows.shortSteps(ref, items, SHORT_STEPS_MAX);
+        List<IndexSpan> apart = rows.shortSteps(ref, items, SHORT_STEPS_MAX);
         boolean crowded = shared.size() == SHARED_STEPS_MAX || apart.size() == SHORT_STEPS_MAX;
         return new ItemJourneyStorageChunk(
                         items.first(), crowded ? List.of() : shared, new BitSet(), new ConcurrentHashMap<>())
@@ -41,7 +41,7 @@ record ItemJourneyStorageChunk(
     }
 
     /** The same page, with these items apart. */
-    ItemJourneyStorageChunk without(List<ItemStateRun.Span> items) {
+    ItemJourneyStorageChunk without(List<IndexSpan> items) {
         BitSet more = (BitSet) apart.clone();
         items.forEach(span -> more.set(
                 Math.clamp((long) span.first() - first, 0, ITEMS), Math.clamp(span.last() + 1L - first, 0, ITEMS)));

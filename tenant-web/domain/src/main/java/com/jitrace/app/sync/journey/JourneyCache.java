@@ -6,10 +6,10 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.ReadModelCursorRepository;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -152,8 +152,8 @@ public class JourneyCache {
                 pages.asMap()
                         .computeIfPresent(
                                 key,
-                                (same, page) -> page.without(
-                                        List.of(new ItemStateRun.Span(items.firstIndex(), items.lastIndex()))));
+                                (same, page) ->
+                                        page.without(List.of(new IndexSpan(items.firstIndex(), items.lastIndex()))));
             } else {
                 pages.invalidate(key);
             }

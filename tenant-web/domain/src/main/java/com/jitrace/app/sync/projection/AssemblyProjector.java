@@ -6,6 +6,7 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.AssembleStatement;
 import com.jitrace.chain.entry.AssemblyStatement;
 import com.jitrace.chain.entry.BatchItems;
@@ -46,7 +47,7 @@ final class AssemblyProjector {
         String ref = building.item().batch();
         int index = building.item().index();
         boolean told = sees(ref, readModelQueries.state(ref, index));
-        journal.items(step, "", ref, List.of(new ItemStateRun.Span(index, index)), UnaryOperator.identity());
+        journal.items(step, "", ref, List.of(new IndexSpan(index, index)), UnaryOperator.identity());
         boolean in = building instanceof AssembleStatement;
         UnaryOperator<ItemState> after = state -> in
                 ? state.withStatus(ItemState.CONSUMED)
@@ -59,9 +60,9 @@ final class AssemblyProjector {
         InstalledPartRange.Deed deed = new InstalledPartRange.Deed(
                 journal.line().leaf(), author, journal.line().time(), step.region());
         for (BatchItems items : building.parts().items()) {
-            List<ItemStateRun.Span> spans = ItemStateRun.Span.of(items);
-            for (ItemStateRun.Span all : spans) {
-                for (ItemStateRun.Span parts : told ? List.of(all) : seen(items.batch(), all)) {
+            List<IndexSpan> spans = ItemStateRun.spansOf(items);
+            for (IndexSpan all : spans) {
+                for (IndexSpan parts : told ? List.of(all) : seen(items.batch(), all)) {
                     if (in) {
                         projectionRepository.insert(InstalledPartRange.in(items.batch(), parts, ref, index, deed));
                     } else {
@@ -89,8 +90,8 @@ final class AssemblyProjector {
     }
 
     /** The parts that this organisation may see although it may not see the item; neighbours in one span. */
-    private List<ItemStateRun.Span> seen(String ref, ItemStateRun.Span parts) {
-        List<ItemStateRun.Span> left = List.of(parts);
+    private List<IndexSpan> seen(String ref, IndexSpan parts) {
+        List<IndexSpan> left = List.of(parts);
         for (ItemStateRun run : ItemStateRun.within(
                 readModelQueries.runs(ref, parts.first(), parts.last()), parts.first(), parts.last())) {
             if (!sees(ref, run.state())) {
@@ -102,13 +103,12 @@ final class AssemblyProjector {
         return left;
     }
 
-    private void takeOut(
-            String ref, ItemStateRun.Span parts, AssemblyStatement building, InstalledPartRange.Deed deed) {
+    private void takeOut(String ref, IndexSpan parts, AssemblyStatement building, InstalledPartRange.Deed deed) {
         String parentRef = building.item().batch();
         int parentIndex = building.item().index();
-        List<ItemStateRun.Span> untold = List.of(parts);
+        List<IndexSpan> untold = List.of(parts);
         for (InstalledPartRange use : genealogy.inside(ref, parts, parentRef, parentIndex)) {
-            ItemStateRun.Span gone = use.parts().and(parts).orElseThrow();
+            IndexSpan gone = use.parts().and(parts).orElseThrow();
             untold =
                     untold.stream().flatMap(span -> span.without(gone).stream()).toList();
             use.takeOut(gone, deed).forEach(projectionRepository::insert);

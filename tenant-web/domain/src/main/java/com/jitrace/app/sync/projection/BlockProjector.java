@@ -16,6 +16,7 @@ import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.app.sync.routing.EntryPosition;
 import com.jitrace.app.sync.routing.ShippedUnitSnapshot;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.AdmitStatement;
 import com.jitrace.chain.entry.AssemblyStatement;
 import com.jitrace.chain.entry.AuthorisableAct;
@@ -348,7 +349,7 @@ final class BlockProjector {
             rows.runs()
                     .change(
                             issue.batch(),
-                            new ItemStateRun.Span(0, issue.count() - 1),
+                            new IndexSpan(0, issue.count() - 1),
                             state -> state.withStatus(ItemState.ISSUED));
             rows.sums()
                     .changed(

@@ -6,6 +6,7 @@ import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitHistoryStep;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.CorrectStatement;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,16 +27,16 @@ final class CorrectionProjector {
         this.journal = journal;
     }
 
-    void items(CorrectStatement correct, StatementProjector.Step step, String ref, ItemStateRun.Span span) {
+    void items(CorrectStatement correct, StatementProjector.Step step, String ref, IndexSpan span) {
         List<ItemJourneyStep> corrected = readModelQueries
                 .stepsOf(correct.entry().toString())
                 .stream()
                 .filter(event -> event.viaUnit().isEmpty() && event.ref().equals(ref))
                 .toList();
         journal.book().corrects(corrected);
-        List<ItemStateRun.Span> rest = new ArrayList<>(List.of(span));
+        List<IndexSpan> rest = new ArrayList<>(List.of(span));
         for (ItemJourneyStep event : corrected) {
-            for (ItemStateRun.Span untouched : untouchedSince(event, span)) {
+            for (IndexSpan untouched : untouchedSince(event, span)) {
                 journal.items(step, "", ref, List.of(untouched), state -> state.asBefore(event.prior()));
                 rest = without(rest, untouched);
             }
@@ -64,10 +65,10 @@ final class CorrectionProjector {
     /** Restores only status and custody of the items in a unit: the corrected entry moved the unit and did not name its items. */
     private void restore(
             StatementProjector.Step step, PackedUnit unit, String ref, ItemStateRun run, List<ItemJourneyStep> steps) {
-        List<ItemStateRun.Span> rest = new ArrayList<>(List.of(run.span()));
+        List<IndexSpan> rest = new ArrayList<>(List.of(run.span()));
         for (ItemJourneyStep event : steps) {
-            Optional<ItemStateRun.Span> both = event.ref().equals(ref)
-                    ? run.span().and(new ItemStateRun.Span(event.first(), event.last()))
+            Optional<IndexSpan> both = event.ref().equals(ref)
+                    ? run.span().and(new IndexSpan(event.first(), event.last()))
                     : Optional.empty();
             if (both.isPresent()) {
                 journal.items(
@@ -83,17 +84,17 @@ final class CorrectionProjector {
         rest.forEach(other -> journal.items(step, unit.id(), ref, List.of(other), (ItemState state) -> state));
     }
 
-    private List<ItemStateRun.Span> untouchedSince(ItemJourneyStep event, ItemStateRun.Span span) {
-        List<ItemStateRun.Span> left = span.and(new ItemStateRun.Span(event.first(), event.last())).stream()
-                .toList();
-        for (ItemStateRun.Span touched :
+    private List<IndexSpan> untouchedSince(ItemJourneyStep event, IndexSpan span) {
+        List<IndexSpan> left =
+                span.and(new IndexSpan(event.first(), event.last())).stream().toList();
+        for (IndexSpan touched :
                 readModelQueries.touchedSince(event, journal.line().leaf())) {
             left = without(left, touched);
         }
         return left;
     }
 
-    private static List<ItemStateRun.Span> without(List<ItemStateRun.Span> spans, ItemStateRun.Span gone) {
+    private static List<IndexSpan> without(List<IndexSpan> spans, IndexSpan gone) {
         return spans.stream().flatMap(span -> span.without(gone).stream()).toList();
     }
 }

@@ -1,8 +1,8 @@
 package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.sync.readmodel.FlowAccount;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.OpenedItem;
+import com.jitrace.app.text.IndexSpan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,16 +37,16 @@ final class GoodsFlowProjector {
         this.openedItems = new OpenedItemBuffer(projectionRepository);
     }
 
-    int countOpened(String ref, ItemStateRun.Span span) {
+    int countOpened(String ref, IndexSpan span) {
         return openedItems.within(ref, span).size();
     }
 
-    void changed(String ref, ItemStateRun.Span span, BookPosition before, BookPosition after, Booking booking) {
+    void changed(String ref, IndexSpan span, BookPosition before, BookPosition after, Booking booking) {
         if (before.equals(after)) {
             return;
         }
         List<OpenedItem> opened = openedItems.within(ref, span);
-        book(ref, before, after, booking, span.last() - span.first() + 1 - opened.size());
+        book(ref, before, after, booking, span.count() - opened.size());
         for (OpenedItem item : opened) {
             if (booking.at() < item.openedAt() && !after.equals(BookPosition.OUTSIDE)) {
                 book(ref, BookPosition.of(item), after, booking, 1);
@@ -57,9 +57,9 @@ final class GoodsFlowProjector {
     }
 
     /** Books items that went from one partner to another through the brand's hands as if they had gone directly. */
-    void bypass(String ref, ItemStateRun.Span span, String from, String brand, String to, Booking booking) {
+    void bypass(String ref, IndexSpan span, String from, String brand, String to, Booking booking) {
         long at = booking.at();
-        int items = span.last() - span.first() + 1;
+        int items = span.count();
         items -= (int) openedItems.within(ref, span).stream()
                 .filter(item -> item.openedAt() <= at)
                 .count();

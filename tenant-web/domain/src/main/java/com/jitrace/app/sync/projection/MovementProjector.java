@@ -4,6 +4,7 @@ import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.AssignLotStatement;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.CancelStatement;
@@ -50,7 +51,7 @@ final class MovementProjector {
             return;
         }
         for (BatchItems items : ((EventGoods.Loose) movement.goods()).items()) {
-            List<ItemStateRun.Span> spans = ItemStateRun.Span.of(items);
+            List<IndexSpan> spans = ItemStateRun.spansOf(items);
             if (movement instanceof CorrectStatement correct) {
                 spans.forEach(span -> corrections.items(correct, step, items.batch(), span));
             } else {

@@ -1,7 +1,7 @@
 package com.jitrace.app.sync.projection;
 
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.OpenedItem;
+import com.jitrace.app.text.IndexSpan;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,13 +31,13 @@ final class OpenedItemBuffer {
         this.projectionRepository = projectionRepository;
     }
 
-    List<OpenedItem> within(String ref, ItemStateRun.Span span) {
+    List<OpenedItem> within(String ref, IndexSpan span) {
         return List.copyOf(
                 loaded(ref, span).subMap(span.first(), true, span.last(), true).values());
     }
 
     Optional<OpenedItem> find(String ref, int index) {
-        return within(ref, new ItemStateRun.Span(index, index)).stream().findFirst();
+        return within(ref, new IndexSpan(index, index)).stream().findFirst();
     }
 
     void put(OpenedItem item) {
@@ -59,11 +59,11 @@ final class OpenedItemBuffer {
     }
 
     private NavigableMap<Integer, OpenedItem> around(OpenedItem item) {
-        return loaded(item.ref(), new ItemStateRun.Span(item.itemIndex(), item.itemIndex()));
+        return loaded(item.ref(), new IndexSpan(item.itemIndex(), item.itemIndex()));
     }
 
     /** Most organisations have no opened items, which takes one query for the whole block. */
-    private NavigableMap<Integer, OpenedItem> loaded(String ref, ItemStateRun.Span span) {
+    private NavigableMap<Integer, OpenedItem> loaded(String ref, IndexSpan span) {
         Batch batch = batches.computeIfAbsent(ref, unknown -> new Batch());
         if (anyStored.isEmpty()) {
             anyStored = Optional.of(projectionRepository.hasOpened());

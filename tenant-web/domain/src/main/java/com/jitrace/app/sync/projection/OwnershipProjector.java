@@ -1,9 +1,9 @@
 package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.routing.EntryPosition;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.DisputeStatement;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventPlace;
@@ -35,7 +35,7 @@ final class OwnershipProjector {
                 new StatementProjector.Step(ownership.type(), "", "", "", key(ownership), EventDetails.none()),
                 "",
                 item.batch(),
-                List.of(new ItemStateRun.Span(item.index(), item.index())),
+                List.of(new IndexSpan(item.index(), item.index())),
                 state -> after(ownership, state));
     }
 

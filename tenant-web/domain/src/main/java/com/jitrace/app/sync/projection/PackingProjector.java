@@ -38,7 +38,7 @@ final class PackingProjector {
                 .withCustody(new ItemState.Custody(held.custodian(), held.addressee(), state.place()))
                 .withUnit(in ? unit.id() : "");
         for (BatchItems items : packing.contents().items()) {
-            journal.items(step, "", items.batch(), ItemStateRun.Span.of(items), after);
+            journal.items(step, "", items.batch(), ItemStateRun.spansOf(items), after);
         }
         if (!packing.contents().units().isEmpty()) {
             writeUnits(packing, step, held);

@@ -1,8 +1,8 @@
 package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.sync.readmodel.CertifiedRecall;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.IndexRanges;
@@ -73,10 +73,10 @@ final class RecallProjector {
 
     private static List<CertifiedRecall.Target> remainders(
             CertifiedRecall.Target recalled, List<CertifiedRecall.Target> lifted) {
-        List<ItemStateRun.Span> left = List.of(new ItemStateRun.Span(recalled.first(), recalled.last()));
+        List<IndexSpan> left = List.of(new IndexSpan(recalled.first(), recalled.last()));
         for (CertifiedRecall.Target gone : lifted) {
             if (overlap(recalled, gone)) {
-                ItemStateRun.Span span = new ItemStateRun.Span(gone.first(), gone.last());
+                IndexSpan span = new IndexSpan(gone.first(), gone.last());
                 left = left.stream().flatMap(s -> s.without(span).stream()).toList();
             }
         }

@@ -33,7 +33,7 @@ record ShippedUnitSnapshotProjector(BlockChanges rows) {
         List<BatchItems> remembered = projectionRepository.itemsInUnits(units);
         rows.runs().preload(remembered);
         remembered.forEach(some ->
-                rows.runs().change(some.batch(), ItemStateRun.Span.of(some).getFirst(), state -> state.withUnit("")));
+                rows.runs().change(some.batch(), ItemStateRun.spansOf(some).getFirst(), state -> state.withUnit("")));
         projectionRepository.releaseUnitsInside(units);
     }
 }

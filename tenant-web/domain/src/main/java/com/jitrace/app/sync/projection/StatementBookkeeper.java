@@ -5,6 +5,7 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.OpenedItem;
 import com.jitrace.app.sync.routing.EntryPosition;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.CorrectStatement;
 import com.jitrace.chain.entry.EventPlace;
@@ -95,10 +96,8 @@ record StatementBookkeeper(BlockChanges rows, ChainVisibility slice, EntryPositi
         String ref = items.batch();
         String place = observation.details().place().map(EventPlace::region).orElse("");
         int index = items.ranges().ranges().getFirst().first();
-        ItemState state = rows.runs()
-                .within(ref, new ItemStateRun.Span(index, index))
-                .getFirst()
-                .state();
+        ItemState state =
+                rows.runs().within(ref, new IndexSpan(index, index)).getFirst().state();
         BookPosition position = BookPosition.of(state);
         if (opens
                 ? rows.book().open(ref, index, position, place, line.time())

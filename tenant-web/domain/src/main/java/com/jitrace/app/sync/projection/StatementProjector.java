@@ -9,6 +9,7 @@ import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.UnitHistoryStep;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.app.sync.routing.EntryPosition;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventPlace;
@@ -94,10 +95,10 @@ final class StatementProjector {
      * @param via the moved unit that contains the items, or "" when the entry names the items
      * @param spans ascending and disjoint
      */
-    void items(Step step, String via, String ref, List<ItemStateRun.Span> spans, UnaryOperator<ItemState> after) {
+    void items(Step step, String via, String ref, List<IndexSpan> spans, UnaryOperator<ItemState> after) {
         boolean all = seesAll(step, ref);
         rows.runs().preload(ref, spans);
-        for (ItemStateRun.Span span : spans) {
+        for (IndexSpan span : spans) {
             for (ItemStateRun run : rows.runs().within(ref, span)) {
                 ItemState next = after.apply(run.state());
                 if (!run.state().unit().isEmpty() && next.unit().isEmpty()) {

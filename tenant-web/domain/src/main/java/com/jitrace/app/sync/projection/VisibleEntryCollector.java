@@ -31,7 +31,7 @@ final class VisibleEntryCollector {
 
     void items(String ref, ItemStateRun run) {
         concerned = true;
-        items += run.last() - run.first() + 1L;
+        items += run.count();
         if (ranges.size() < EntryCertifiedEvent.RANGES_MAX) {
             ranges.add(ref + "/" + run.first() + (run.first() == run.last() ? "" : "-" + run.last()));
         }

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.text.IndexSpan;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;
@@ -64,7 +65,7 @@ public class CertifiedRecall {
         return switch (scope) {
             case "product" -> target.equals(product);
             case "lot" -> target.equals(run.state().lot());
-            case "batch", "items" -> target.equals(ref) && firstIndex <= run.last() && lastIndex >= run.first();
+            case "batch", "items" -> target.equals(ref) && run.span().overlaps(new IndexSpan(firstIndex, lastIndex));
             default -> false;
         };
     }

@@ -1,6 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -39,7 +40,7 @@ public class InstalledPartQueries {
     }
 
     /** The pieces of each product that are in these items now; a product whose parts were all taken out has 0. */
-    public List<ProductInside> productsInside(String ref, ItemStateRun.Span items) {
+    public List<ProductInside> productsInside(String ref, IndexSpan items) {
         return Sql.of("""
                 SELECT p.parent_index AS item, b.product_id AS product,
                   SUM(IF(p.out_leaf = 0, p.part_last - p.part_first + 1, 0)) AS pieces, MAX(p.in_time) AS last_built_in_at

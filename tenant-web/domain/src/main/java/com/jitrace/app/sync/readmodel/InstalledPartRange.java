@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.text.IndexSpan;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;
@@ -61,15 +62,13 @@ public class InstalledPartRange {
         this.outRegion = out.region();
     }
 
-    public static InstalledPartRange in(
-            String ref, ItemStateRun.Span parts, String parentRef, int parentIndex, Deed in) {
+    public static InstalledPartRange in(String ref, IndexSpan parts, String parentRef, int parentIndex, Deed in) {
         return new InstalledPartRange(
                 new Id(in.leaf(), ref, parts.first()), parts.last(), parentRef, parentIndex, in, Deed.UNTOLD);
     }
 
     /** Parts that came out of an item, when this organisation could not see the entry that put them in. */
-    public static InstalledPartRange out(
-            String ref, ItemStateRun.Span parts, String parentRef, int parentIndex, Deed out) {
+    public static InstalledPartRange out(String ref, IndexSpan parts, String parentRef, int parentIndex, Deed out) {
         return new InstalledPartRange(
                 new Id(out.leaf(), ref, parts.first()), parts.last(), parentRef, parentIndex, Deed.UNTOLD, out);
     }
@@ -79,11 +78,11 @@ public class InstalledPartRange {
      *
      * @param gone within this row's parts
      */
-    public List<InstalledPartRange> takeOut(ItemStateRun.Span gone, Deed out) {
+    public List<InstalledPartRange> takeOut(IndexSpan gone, Deed out) {
         List<InstalledPartRange> more = new ArrayList<>(2);
-        ItemStateRun.Span all = parts();
+        IndexSpan all = parts();
         if (gone.last() < all.last()) {
-            more.add(piece(new ItemStateRun.Span(gone.last() + 1, all.last()), Deed.UNTOLD));
+            more.add(piece(new IndexSpan(gone.last() + 1, all.last()), Deed.UNTOLD));
         }
         if (gone.first() == all.first()) {
             partLast = gone.last();
@@ -98,7 +97,7 @@ public class InstalledPartRange {
         return more;
     }
 
-    private InstalledPartRange piece(ItemStateRun.Span span, Deed out) {
+    private InstalledPartRange piece(IndexSpan span, Deed out) {
         return new InstalledPartRange(
                 new Id(id.leafIndex(), id.partRef(), span.first()), span.last(), parentRef, parentIndex, in(), out);
     }
@@ -108,12 +107,12 @@ public class InstalledPartRange {
         return id.partRef();
     }
 
-    public ItemStateRun.Span parts() {
-        return new ItemStateRun.Span(id.partFirst(), partLast);
+    public IndexSpan parts() {
+        return new IndexSpan(id.partFirst(), partLast);
     }
 
     public int count() {
-        return partLast - id.partFirst() + 1;
+        return parts().count();
     }
 
     public String parentRef() {

@@ -2,6 +2,7 @@ package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
@@ -69,33 +70,33 @@ public class ItemEventRepository {
     }
 
     /** The items of a batch's first business steps; they may overlap. */
-    public List<ItemStateRun.Span> businessSteps(String ref, int rowsMax) {
+    public List<IndexSpan> businessSteps(String ref, int rowsMax) {
         return Sql.of(
                         "SELECT first_index, last_index FROM rm_event FORCE INDEX (rm_event_act) WHERE ref = ? AND act = 'observe' AND doc <> '' ORDER BY first_index, last_index LIMIT ?",
                         ref,
                         rowsMax)
-                .list(session, row -> new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index")));
+                .list(session, row -> new IndexSpan(row.getInt("first_index"), row.getInt("last_index")));
     }
 
     /** The steps of one item, oldest first. Each level of length is one range of the index, so the steps of other items are hardly read. */
     List<ItemJourneyStep> of(String ref, int index) {
-        return overlapping(ref, new ItemStateRun.Span(index, index), 0, Integer.MAX_VALUE);
+        return overlapping(ref, new IndexSpan(index, index), 0, Integer.MAX_VALUE);
     }
 
     /** The long steps that concern any of these items, oldest first. */
-    public List<ItemJourneyStep> longSteps(String ref, ItemStateRun.Span items, int rowsMax) {
+    public List<ItemJourneyStep> longSteps(String ref, IndexSpan items, int rowsMax) {
         return overlapping(ref, items, LONG_LEVEL_MIN, rowsMax);
     }
 
     /** The items of the short steps in or just before this span. */
-    public List<ItemStateRun.Span> shortSteps(String ref, ItemStateRun.Span items, int rowsMax) {
+    public List<IndexSpan> shortSteps(String ref, IndexSpan items, int rowsMax) {
         return Sql.of(
                         "SELECT first_index, last_index FROM rm_event FORCE INDEX (rm_event_span) WHERE ref = ? AND span_level IN (0, 1) AND first_index BETWEEN ? AND ? LIMIT ?",
                         ref,
                         items.first() - SHORT_ITEMS_MAX,
                         items.last(),
                         rowsMax)
-                .list(session, row -> new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index")));
+                .list(session, row -> new IndexSpan(row.getInt("first_index"), row.getInt("last_index")));
     }
 
     /** The items of the steps after a log index, in its order. */
@@ -107,7 +108,7 @@ public class ItemEventRepository {
                 .list(session, MovedItems.class);
     }
 
-    private List<ItemJourneyStep> overlapping(String ref, ItemStateRun.Span items, int levelMin, int rowsMax) {
+    private List<ItemJourneyStep> overlapping(String ref, IndexSpan items, int levelMin, int rowsMax) {
         List<Sql> levels = IntStream.rangeClosed(levelMin, LEVEL_MAX)
                 .mapToObj(level -> Sql.of(
                         "span_level = ? AND first_index BETWEEN ? AND ?",
@@ -126,7 +127,7 @@ public class ItemEventRepository {
     }
 
     /** The steps up to a log index that may concern these ascending spans, oldest first. */
-    public List<ItemJourneyStep> near(String ref, List<ItemStateRun.Span> spans, long leafMax) {
+    public List<ItemJourneyStep> near(String ref, List<IndexSpan> spans, long leafMax) {
         List<Sql> ranges = new ArrayList<>();
         for (int level = 0; level <= LEVEL_MAX; level++) {
             int reach = (1 << (BITS_PER_LEVEL * level)) - 1;

@@ -1,6 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -38,9 +39,9 @@ public class ItemQueries {
                 last);
     }
 
-    public List<ItemStateRun.Span> itemsInLot(String ref, String lotId) {
+    public List<IndexSpan> itemsInLot(String ref, String lotId) {
         return Sql.of("SELECT first_index, last_index FROM rm_run WHERE ref = ? AND lot = ?", ref, lotId)
-                .list(session, row -> new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index")));
+                .list(session, row -> new IndexSpan(row.getInt("first_index"), row.getInt("last_index")));
     }
 
     public List<String> lotOf(String ref, int index) {
@@ -61,14 +62,14 @@ public class ItemQueries {
     }
 
     /** The runs that have some of these items and are on their way to these parties. */
-    public List<ItemStateRun.Span> onTheWayTo(List<String> parties, String ref, ItemStateRun.Span items) {
+    public List<IndexSpan> onTheWayTo(List<String> parties, String ref, IndexSpan items) {
         return Sql.of(
                         "SELECT first_index, last_index FROM rm_run WHERE ref = ? AND first_index <= ? AND last_index >= ? AND addressee IN (?)",
                         ref,
                         items.last(),
                         items.first(),
                         parties)
-                .list(session, row -> new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index")));
+                .list(session, row -> new IndexSpan(row.getInt("first_index"), row.getInt("last_index")));
     }
 
     /** The number of items of the lot whose id is in this column, or NULL. */

@@ -1,6 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.Collection;
@@ -12,7 +13,7 @@ import org.hibernate.Session;
 @Dependent
 public class ItemRangeQueries {
     /** @param region where the items were last, or "" */
-    public record Range(String ref, ItemStateRun.Span items, String lot, boolean inStock, String region) {}
+    public record Range(String ref, IndexSpan items, String lot, boolean inStock, String region) {}
 
     private final Session session;
 
@@ -29,7 +30,7 @@ public class ItemRangeQueries {
                 .stream(session, row -> {
             consumer.accept(new Range(
                     row.getString("ref"),
-                    new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index")),
+                    new IndexSpan(row.getInt("first_index"), row.getInt("last_index")),
                     row.getString("lot"),
                     row.getString("status").equals(ItemState.RELEASED),
                     row.getString("region")));
@@ -46,12 +47,12 @@ public class ItemRangeQueries {
     }
 
     /** The first rows of a batch's stock. */
-    public List<ItemStateRun.Span> inStock(String ref, int rowsMax) {
+    public List<IndexSpan> inStock(String ref, int rowsMax) {
         return Sql.of(
                         "SELECT first_index, last_index FROM rm_run WHERE ref = ? AND status = ? ORDER BY first_index LIMIT ?",
                         ref,
                         ItemState.RELEASED,
                         rowsMax)
-                .list(session, row -> new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index")));
+                .list(session, row -> new IndexSpan(row.getInt("first_index"), row.getInt("last_index")));
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.BatchItems;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,14 +30,14 @@ public final class ItemRunBuffer {
         private final Set<Integer> changed = new TreeSet<>();
 
         /** Ends of rows that are no longer mixed, and may equal a neighbour that was not read. */
-        private final List<ItemStateRun.Span> unmergedEnds = new ArrayList<>();
+        private final List<IndexSpan> unmergedEnds = new ArrayList<>();
 
-        boolean has(ItemStateRun.Span span) {
+        boolean has(IndexSpan span) {
             Map.Entry<Integer, Integer> loaded = lastOfLoadedSpans.floorEntry(span.first());
             return loaded != null && loaded.getValue() >= span.last();
         }
 
-        List<StoredItemRun> overlapping(ItemStateRun.Span span) {
+        List<StoredItemRun> overlapping(IndexSpan span) {
             Map.Entry<Integer, StoredItemRun> before = present.floorEntry(span.first());
             int from =
                     before != null && before.getValue().whole().last() >= span.first() ? before.getKey() : span.first();
@@ -66,7 +67,7 @@ public final class ItemRunBuffer {
 
         private void noteEnd(StoredItemRun before, StoredItemRun after, int index) {
             if (before.isMixed() && !after.isMixed()) {
-                unmergedEnds.add(new ItemStateRun.Span(index, index));
+                unmergedEnds.add(new IndexSpan(index, index));
             }
         }
     }
@@ -88,16 +89,16 @@ public final class ItemRunBuffer {
         preload(items.stream()
                 .collect(Collectors.groupingBy(
                         BatchItems::batch,
-                        Collectors.flatMapping(some -> ItemStateRun.Span.of(some).stream(), Collectors.toList()))));
+                        Collectors.flatMapping(some -> ItemStateRun.spansOf(some).stream(), Collectors.toList()))));
     }
 
     /** @param spans in any order */
-    public void preload(String ref, List<ItemStateRun.Span> spans) {
+    public void preload(String ref, List<IndexSpan> spans) {
         preload(Map.of(ref, spans));
     }
 
-    private void preload(Map<String, List<ItemStateRun.Span>> spansByRef) {
-        Map<String, List<ItemStateRun.Span>> missing = new TreeMap<>();
+    private void preload(Map<String, List<IndexSpan>> spansByRef) {
+        Map<String, List<IndexSpan>> missing = new TreeMap<>();
         spansByRef.forEach((ref, spans) -> missing.put(
                 ref,
                 hulls(spans.stream()
@@ -114,14 +115,13 @@ public final class ItemRunBuffer {
                 hulls.forEach(hull -> batch(ref).lastOfLoadedSpans.merge(hull.first(), hull.last(), Math::max)));
     }
 
-    private static List<ItemStateRun.Span> hulls(List<ItemStateRun.Span> spans) {
-        List<ItemStateRun.Span> hulls = new ArrayList<>();
-        for (ItemStateRun.Span span : spans.stream()
-                .sorted(Comparator.comparingInt(ItemStateRun.Span::first))
-                .toList()) {
+    private static List<IndexSpan> hulls(List<IndexSpan> spans) {
+        List<IndexSpan> hulls = new ArrayList<>();
+        for (IndexSpan span :
+                spans.stream().sorted(Comparator.comparingInt(IndexSpan::first)).toList()) {
             if (!hulls.isEmpty() && span.first() - hulls.getLast().last() <= GAP_ITEMS_MAX) {
-                ItemStateRun.Span hull = hulls.removeLast();
-                hulls.add(new ItemStateRun.Span(hull.first(), Math.max(hull.last(), span.last())));
+                IndexSpan hull = hulls.removeLast();
+                hulls.add(new IndexSpan(hull.first(), Math.max(hull.last(), span.last())));
             } else {
                 hulls.add(span);
             }
@@ -130,17 +130,17 @@ public final class ItemRunBuffer {
     }
 
     /** A changed run may have to be merged with its neighbours. */
-    private static ItemStateRun.Span withNeighbours(ItemStateRun.Span span) {
-        return new ItemStateRun.Span(Math.max(0, span.first() - 1), span.last() + 1);
+    private static IndexSpan withNeighbours(IndexSpan span) {
+        return new IndexSpan(Math.max(0, span.first() - 1), span.last() + 1);
     }
 
     /** The runs cut to the span, with {@link ItemState#UNTOLD} runs in the gaps. */
-    public List<ItemStateRun> within(String ref, ItemStateRun.Span span) {
+    public List<ItemStateRun> within(String ref, IndexSpan span) {
         return ItemStateRun.within(
                 StoredItemRun.unpack(loaded(ref, span).overlapping(span)), span.first(), span.last());
     }
 
-    public void change(String ref, ItemStateRun.Span span, UnaryOperator<ItemState> change) {
+    public void change(String ref, IndexSpan span, UnaryOperator<ItemState> change) {
         Batch batch = loaded(ref, span);
         List<StoredItemRun> before = batch.overlapping(withNeighbours(span));
         batch.replace(
@@ -148,7 +148,7 @@ public final class ItemRunBuffer {
                 StoredItemRun.pack(ref, ItemStateRun.change(StoredItemRun.unpack(before), List.of(span), change)));
     }
 
-    private Batch loaded(String ref, ItemStateRun.Span span) {
+    private Batch loaded(String ref, IndexSpan span) {
         Batch batch = batch(ref);
         if (!batch.has(withNeighbours(span))) {
             preload(ref, List.of(span));
@@ -183,7 +183,7 @@ public final class ItemRunBuffer {
     }
 
     private void mergeEnds() {
-        Map<String, List<ItemStateRun.Span>> ends = new TreeMap<>();
+        Map<String, List<IndexSpan>> ends = new TreeMap<>();
         batches.forEach((ref, batch) -> {
             if (!batch.unmergedEnds.isEmpty()) {
                 ends.put(ref, List.copyOf(batch.unmergedEnds));

@@ -1,6 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.IndexRanges;
 import jakarta.enterprise.context.Dependent;
@@ -133,7 +134,7 @@ public class ItemRunRepository {
     }
 
     /** Counts these items by their states, without unit and lot. The database sums up, because a batch can have as many runs as items. */
-    public Map<ItemState, Long> countByState(String ref, ItemStateRun.Span items) {
+    public Map<ItemState, Long> countByState(String ref, IndexSpan items) {
         Sql query = Sql.of("""
                 SELECT status, custodian, addressee, place, region, sold_region, SUM(high - low + 1) AS items,
                   SUM(IF(sold_bits = 0, 0, BIT_COUNT((sold_bits >> low) << (63 - high + low)))) AS marked

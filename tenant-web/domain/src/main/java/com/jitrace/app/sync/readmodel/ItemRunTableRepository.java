@@ -1,6 +1,8 @@
 package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.text.IndexSpan;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
@@ -29,8 +31,6 @@ public class ItemRunTableRepository {
     private static final int SCATTERED_SPANS_MIN = 16;
 
     private static final int SPANS_PER_TRIED_ROW = 4;
-
-    private record BatchSpan(String ref, ItemStateRun.Span span) {}
 
     private static final Map<ItemRunTable, String> REPLACING = Stream.of(ItemRunTable.values())
             .collect(Collectors.toUnmodifiableMap(table -> table, ItemRunTableRepository::replacing));
@@ -117,12 +117,12 @@ public class ItemRunTableRepository {
      *
      * @param spansByRef each ascending and disjoint
      */
-    List<StoredItemRun> read(ItemRunTable table, Map<String, List<ItemStateRun.Span>> spansByRef) {
+    List<StoredItemRun> read(ItemRunTable table, Map<String, List<IndexSpan>> spansByRef) {
         List<StoredItemRun> rows = new ArrayList<>();
-        List<BatchSpan> few = new ArrayList<>();
+        List<ItemNumberRange> few = new ArrayList<>();
         spansByRef.forEach((ref, spans) -> {
-            List<BatchSpan> ofBatch =
-                    spans.stream().map(span -> new BatchSpan(ref, span)).toList();
+            List<ItemNumberRange> ofBatch =
+                    spans.stream().map(span -> ItemNumberRange.of(ref, span)).toList();
             if (spans.size() < SCATTERED_SPANS_MIN) {
                 few.addAll(ofBatch);
             } else {
@@ -134,7 +134,7 @@ public class ItemRunTableRepository {
     }
 
     /** The runs of those rows for one batch, ascending and each once. A run may go on beyond the rows that were read. */
-    List<ItemStateRun> read(ItemRunTable table, String ref, List<ItemStateRun.Span> spans) {
+    List<ItemStateRun> read(ItemRunTable table, String ref, List<IndexSpan> spans) {
         return StoredItemRun.unpack(read(table, Map.of(ref, spans)).stream()
                 .distinct()
                 .sorted(Comparator.comparingInt(row -> row.whole().first()))
@@ -150,9 +150,9 @@ public class ItemRunTableRepository {
                 index);
     }
 
-    private Collection<StoredItemRun> readByHints(ItemRunTable table, String ref, List<BatchSpan> spans) {
-        Map<BatchSpan, Integer> hinted = new LinkedHashMap<>();
-        spans.forEach(one -> table.hints.upTo(ref, one.span().first()).ifPresent(start -> hinted.put(one, start)));
+    private Collection<StoredItemRun> readByHints(ItemRunTable table, String ref, List<ItemNumberRange> spans) {
+        Map<ItemNumberRange, Integer> hinted = new LinkedHashMap<>();
+        spans.forEach(one -> table.hints.upTo(ref, one.first()).ifPresent(start -> hinted.put(one, start)));
         NavigableMap<Integer, StoredItemRun> rows = new TreeMap<>();
         select(
                         table,
@@ -160,9 +160,9 @@ public class ItemRunTableRepository {
                         some -> some.stream().map(hinted::get).toList(),
                         Integer.MAX_VALUE)
                 .forEach(row -> rows.put(row.whole().first(), row));
-        List<BatchSpan> missed = spans.stream()
+        List<ItemNumberRange> missed = spans.stream()
                 .filter(one -> {
-                    int end = one.span().first() + 1;
+                    int end = one.first() + 1;
                     return rows.subMap(hinted.getOrDefault(one, end), end).isEmpty();
                 })
                 .toList();
@@ -171,14 +171,14 @@ public class ItemRunTableRepository {
         return rows.values();
     }
 
-    private List<StoredItemRun> search(ItemRunTable table, String ref, List<BatchSpan> spans) {
-        Function<List<BatchSpan>, List<?>> starts = some -> starts(table, some);
+    private List<StoredItemRun> search(ItemRunTable table, String ref, List<ItemNumberRange> spans) {
+        Function<List<ItemNumberRange>, List<?>> starts = some -> starts(table, some);
         if (spans.size() >= SCATTERED_SPANS_MIN) {
             // one range is cheaper than a look-up for each span, if it has few runs
             int rowsMax = spans.size() / SPANS_PER_TRIED_ROW;
-            ItemStateRun.Span hull = new ItemStateRun.Span(
-                    spans.getFirst().span().first(), spans.getLast().span().last());
-            List<StoredItemRun> all = select(table, List.of(new BatchSpan(ref, hull)), starts, rowsMax);
+            IndexSpan hull =
+                    new IndexSpan(spans.getFirst().first(), spans.getLast().last());
+            List<StoredItemRun> all = select(table, List.of(ItemNumberRange.of(ref, hull)), starts, rowsMax);
             if (all.size() < rowsMax) {
                 return all;
             }
@@ -188,12 +188,12 @@ public class ItemRunTableRepository {
 
     private List<StoredItemRun> select(
             ItemRunTable table,
-            List<BatchSpan> spans,
-            Function<List<BatchSpan>, List<?>> startsOf,
+            List<ItemNumberRange> spans,
+            Function<List<ItemNumberRange>, List<?>> startsOf,
             int rowsPerQueryMax) {
         List<StoredItemRun> rows = new ArrayList<>();
         for (int from = 0; from < spans.size(); from += SPANS_PER_QUERY_MAX) {
-            List<BatchSpan> some = spans.subList(from, Math.min(spans.size(), from + SPANS_PER_QUERY_MAX));
+            List<ItemNumberRange> some = spans.subList(from, Math.min(spans.size(), from + SPANS_PER_QUERY_MAX));
             rows.addAll(Sql.of(
                             "SELECT " + table.columns + " FROM " + table.table
                                     + " FORCE INDEX (PRIMARY) WHERE ? LIMIT ?",
@@ -204,14 +204,14 @@ public class ItemRunTableRepository {
         return rows;
     }
 
-    private static Sql ranges(List<BatchSpan> spans, List<?> starts) {
+    private static Sql ranges(List<ItemNumberRange> spans, List<?> starts) {
         Map<String, List<Sql>> byRef = new LinkedHashMap<>();
         for (int i = 0; i < spans.size(); i++) {
             byRef.computeIfAbsent(spans.get(i).ref(), first -> new ArrayList<>())
                     .add(Sql.of(
                             "first_index BETWEEN ? AND ?",
                             starts.get(i),
-                            spans.get(i).span().last()));
+                            spans.get(i).last()));
         }
         return Sql.joined(
                 " OR ",
@@ -221,9 +221,9 @@ public class ItemRunTableRepository {
     }
 
     /** For each span the first index of the last run that begins at or before it, as a number or as a subquery. */
-    private List<?> starts(ItemRunTable table, List<BatchSpan> spans) {
+    private List<?> starts(ItemRunTable table, List<ItemNumberRange> spans) {
         List<Sql> subqueries = spans.stream()
-                .map(one -> startUpTo(table, one.ref(), one.span().first()))
+                .map(one -> startUpTo(table, one.ref(), one.first()))
                 .toList();
         if (spans.size() == 1) {
             return subqueries;

@@ -1,11 +1,11 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.BatchItems;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Items first…last (both included) of one batch in one state. */
@@ -16,44 +16,19 @@ public record ItemStateRun(int first, int last, ItemState state) {
         }
     }
 
-    /** Items first…last, both included. */
-    public record Span(int first, int last) {
-        /** The ranges that an entry names, ascending and disjoint as the chain demands. */
-        public static List<Span> of(BatchItems items) {
-            return items.ranges().ranges().stream()
-                    .map(range -> new Span(range.first(), range.last()))
-                    .toList();
-        }
-
-        /** The items in both spans. */
-        public Optional<Span> and(Span other) {
-            int from = Math.max(first, other.first);
-            int to = Math.min(last, other.last);
-            return from <= to ? Optional.of(new Span(from, to)) : Optional.empty();
-        }
-
-        /** The items of this span that are not in the other one. */
-        public List<Span> without(Span gone) {
-            if (and(gone).isEmpty()) {
-                return List.of(this);
-            }
-            List<Span> left = new ArrayList<>(2);
-            if (first < gone.first) {
-                left.add(new Span(first, gone.first - 1));
-            }
-            if (last > gone.last) {
-                left.add(new Span(gone.last + 1, last));
-            }
-            return left;
-        }
+    /** Returns the ranges that an entry names. They are ascending and disjoint, as the chain demands. */
+    public static List<IndexSpan> spansOf(BatchItems items) {
+        return items.ranges().ranges().stream()
+                .map(range -> new IndexSpan(range.first(), range.last()))
+                .toList();
     }
 
-    public Span span() {
-        return new Span(first, last);
+    public IndexSpan span() {
+        return new IndexSpan(first, last);
     }
 
     public int count() {
-        return last - first + 1;
+        return span().count();
     }
 
     boolean isContinuedBy(ItemStateRun next) {
@@ -65,26 +40,26 @@ public record ItemStateRun(int first, int last, ItemState state) {
      * Equal neighbours are merged, so that equal histories give equal runs, and UNTOLD items get no run.
      */
     public static List<ItemStateRun> change(
-            List<ItemStateRun> runs, List<Span> spans, UnaryOperator<ItemState> change) {
+            List<ItemStateRun> runs, List<IndexSpan> spans, UnaryOperator<ItemState> change) {
         List<ItemStateRun> out = new ArrayList<>();
         Deque<ItemStateRun> left = new ArrayDeque<>(runs);
-        for (Span span : spans) {
-            moveBefore(span.first, left, out);
-            int next = span.first;
-            while (!left.isEmpty() && left.getFirst().first <= span.last) {
+        for (IndexSpan span : spans) {
+            moveBefore(span.first(), left, out);
+            int next = span.first();
+            while (!left.isEmpty() && left.getFirst().first <= span.last()) {
                 ItemStateRun run = left.removeFirst();
                 if (next < run.first) {
                     out.add(new ItemStateRun(next, run.first - 1, change.apply(ItemState.UNTOLD)));
                 }
-                int to = Math.min(run.last, span.last);
+                int to = Math.min(run.last, span.last());
                 out.add(new ItemStateRun(run.first, to, change.apply(run.state)));
                 if (to < run.last) {
                     left.addFirst(new ItemStateRun(to + 1, run.last, run.state));
                 }
                 next = to + 1;
             }
-            if (next <= span.last) {
-                out.add(new ItemStateRun(next, span.last, change.apply(ItemState.UNTOLD)));
+            if (next <= span.last()) {
+                out.add(new ItemStateRun(next, span.last(), change.apply(ItemState.UNTOLD)));
             }
         }
         out.addAll(left);

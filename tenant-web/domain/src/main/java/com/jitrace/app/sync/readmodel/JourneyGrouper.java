@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ public class JourneyGrouper {
      * @param spans ascending and disjoint
      * @param cuts further indices at which a group must begin
      */
-    public List<SharedJourney> of(String ref, List<ItemStateRun.Span> spans, Set<Integer> cuts) {
+    public List<SharedJourney> of(String ref, List<IndexSpan> spans, Set<Integer> cuts) {
         return read(ref, spans, cuts, Long.MAX_VALUE);
     }
 
@@ -54,7 +55,7 @@ public class JourneyGrouper {
         long lastCorrection = itemHistoryQueries.lastCorrection(step);
         return read(
                         step.ref(),
-                        List.of(new ItemStateRun.Span(step.first(), step.last())),
+                        List.of(new IndexSpan(step.first(), step.last())),
                         cuts,
                         Math.max(step.leafIndex(), lastCorrection))
                 .stream()
@@ -66,11 +67,11 @@ public class JourneyGrouper {
     public Map<ItemJourneyStep.Id, List<SharedJourney>> upTo(List<ItemJourneyStep> steps, Set<Integer> cuts) {
         BitSet items = new BitSet();
         steps.forEach(step -> items.set(step.first(), step.last() + 1));
-        List<ItemStateRun.Span> spans = new ArrayList<>();
+        List<IndexSpan> spans = new ArrayList<>();
         for (int first = items.nextSetBit(0);
                 first >= 0;
                 first = items.nextSetBit(spans.getLast().last() + 1)) {
-            spans.add(new ItemStateRun.Span(first, items.nextClearBit(first) - 1));
+            spans.add(new IndexSpan(first, items.nextClearBit(first) - 1));
         }
         NavigableMap<Integer, SharedJourney> journeys = new TreeMap<>();
         of(steps.getFirst().ref(), spans, cuts)
@@ -95,17 +96,17 @@ public class JourneyGrouper {
                         && journey.events().getLast().id().equals(step.id()));
     }
 
-    private List<SharedJourney> read(String ref, List<ItemStateRun.Span> spans, Set<Integer> cuts, long leafMax) {
+    private List<SharedJourney> read(String ref, List<IndexSpan> spans, Set<Integer> cuts, long leafMax) {
         List<SharedJourney> all = new ArrayList<>();
         for (int from = 0; from < spans.size(); from += SPANS_PER_QUERY_MAX) {
-            List<ItemStateRun.Span> some = spans.subList(from, Math.min(spans.size(), from + SPANS_PER_QUERY_MAX));
+            List<IndexSpan> some = spans.subList(from, Math.min(spans.size(), from + SPANS_PER_QUERY_MAX));
             all.addAll(divide(ref, some, cuts, itemEventRepository.near(ref, some, leafMax)));
         }
         return all;
     }
 
     private List<SharedJourney> divide(
-            String ref, List<ItemStateRun.Span> spans, Set<Integer> cuts, List<ItemJourneyStep> events) {
+            String ref, List<IndexSpan> spans, Set<Integer> cuts, List<ItemJourneyStep> events) {
         NavigableSet<Integer> starts = new TreeSet<>(cuts);
         events.forEach(event -> starts.addAll(List.of(event.first(), event.last() + 1)));
         spans.forEach(span -> starts.addAll(List.of(span.first(), span.last() + 1)));
@@ -120,7 +121,7 @@ public class JourneyGrouper {
                         ItemRunTable.READ_MODEL,
                         ref,
                         journeys.keySet().stream()
-                                .map(start -> new ItemStateRun.Span(start, start))
+                                .map(start -> new IndexSpan(start, start))
                                 .toList())
                 .forEach(run -> runs.put(run.first(), run));
         List<SharedJourney> all = new ArrayList<>();

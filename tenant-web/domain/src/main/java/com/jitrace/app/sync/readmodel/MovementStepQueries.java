@@ -1,6 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -46,7 +47,7 @@ public class MovementStepQueries {
     }
 
     /** The steps after a log index that can end a shipment of some of these items. */
-    public List<ItemJourneyStep> endingShipments(String ref, ItemStateRun.Span items, long afterLeaf) {
+    public List<ItemJourneyStep> endingShipments(String ref, IndexSpan items, long afterLeaf) {
         return session.createQuery(
                         "from ItemJourneyStep e where e.ref = :ref and e.firstIndex <= :last and e.lastIndex >= :first"
                                 + " and e.id.leafIndex > :leaf and e.act in ('receive', 'correct', 'cancel', 'destroy')",
@@ -59,7 +60,7 @@ public class MovementStepQueries {
     }
 
     /** The items of these parties' receipts since a time, if a receipt has some of the given items. */
-    public List<ItemStateRun.Span> receivedBy(List<String> parties, String ref, ItemStateRun.Span items, long since) {
+    public List<IndexSpan> receivedBy(List<String> parties, String ref, IndexSpan items, long since) {
         return Sql.of(
                         "SELECT first_index, last_index FROM rm_event WHERE ref = ? AND first_index <= ? AND last_index >= ?"
                                 + " AND act = 'receive' AND author IN (?) AND block_time >= ?",
@@ -68,7 +69,7 @@ public class MovementStepQueries {
                         items.first(),
                         parties,
                         since)
-                .list(session, row -> new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index")));
+                .list(session, row -> new IndexSpan(row.getInt("first_index"), row.getInt("last_index")));
     }
 
     public List<Return> returnsCapturedAfter(Set<String> refs, long time) {
@@ -83,7 +84,7 @@ public class MovementStepQueries {
     public record Custody(String author, int firstIndex, int lastIndex) {}
 
     /** Each time that one of these parties got some of these items, oldest first. */
-    public List<Custody> custody(String ref, ItemStateRun.Span items, List<String> parties) {
+    public List<Custody> custody(String ref, IndexSpan items, List<String> parties) {
         return Sql.of(
                         "SELECT author, first_index, last_index FROM rm_event WHERE ref = ? AND first_index <= ? AND last_index >= ?"
                                 + " AND act IN ('commission', 'release', 'receive') AND author IN (?) ORDER BY leaf_index",
@@ -95,7 +96,7 @@ public class MovementStepQueries {
     }
 
     /** The indices of those items that a buyer has registered and not given up. */
-    public List<Integer> ownedAmong(String ref, ItemStateRun.Span items) {
+    public List<Integer> ownedAmong(String ref, IndexSpan items) {
         return Sql.of(
                         "SELECT first_index FROM rm_event WHERE ref = ? AND act IN ('claim', 'renounce', 'void') AND first_index BETWEEN ? AND ?"
                                 + " GROUP BY first_index HAVING SUM(act = 'claim') > SUM(act <> 'claim')",
@@ -132,7 +133,7 @@ public class MovementStepQueries {
     }
 
     /** The shipments of some of these items, newest first. */
-    public List<ItemJourneyStep> shipmentsOf(String ref, ItemStateRun.Span items) {
+    public List<ItemJourneyStep> shipmentsOf(String ref, IndexSpan items) {
         return session.createQuery(
                         "from ItemJourneyStep e where e.ref = :ref and e.act = 'ship' and e.firstIndex <= :last"
                                 + " and e.lastIndex >= :first order by e.id.leafIndex desc, e.id.part",

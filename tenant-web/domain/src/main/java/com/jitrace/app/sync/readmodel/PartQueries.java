@@ -2,6 +2,7 @@ package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -30,11 +31,11 @@ public class PartQueries {
 
     /** Every part that is or was in an item, in the order of the log; at most {@code rowsMax} rows. */
     public List<InstalledPartRange> partsOf(String ref, int index, int rowsMax) {
-        return partsOf(ref, new ItemStateRun.Span(index, index), rowsMax);
+        return partsOf(ref, new IndexSpan(index, index), rowsMax);
     }
 
     /** The same for a range of items, item by item. */
-    public List<InstalledPartRange> partsOf(String ref, ItemStateRun.Span items, int rowsMax) {
+    public List<InstalledPartRange> partsOf(String ref, IndexSpan items, int rowsMax) {
         return session.createQuery(
                         "from InstalledPartRange p where p.parentRef = :ref and p.parentIndex between :first and :last"
                                 + " order by p.parentIndex, p.id.leafIndex, p.id.partRef, p.id.partFirst",
@@ -50,7 +51,7 @@ public class PartQueries {
      * Every item into which the parts are or were built, in the order of the parts' indices; at most {@code rowsMax} rows. A part is in one item at
      * a time. So, of the rows that begin before the first part, only those already taken out and the last one still inside can contain it.
      */
-    public List<InstalledPartRange> usesOf(String ref, ItemStateRun.Span parts, int rowsMax) {
+    public List<InstalledPartRange> usesOf(String ref, IndexSpan parts, int rowsMax) {
         List<InstalledPartRange> uses = new ArrayList<>(session.createQuery(
                         "from InstalledPartRange p where p.id.partRef = :ref and p.outLeaf > 0 and p.id.partFirst < :first"
                                 + " and p.partLast >= :first order by p.id.partFirst, p.id.leafIndex",
@@ -117,7 +118,7 @@ public class PartQueries {
     /** Parts first…last that are in some item, and the party that built them in. */
     public record Fitting(int first, int last, String party) {}
 
-    public List<CodedContent> codedContents(String ref, ItemStateRun.Span items) {
+    public List<CodedContent> codedContents(String ref, IndexSpan items) {
         return Sql.of(
                         "SELECT parent_index, part_ref, part_first, part_last FROM rm_part WHERE parent_ref = ? AND parent_index BETWEEN ? AND ? AND out_leaf = 0",
                         ref,
@@ -132,7 +133,7 @@ public class PartQueries {
                                 row.getInt("part_last")));
     }
 
-    public List<CountedContent> countedContents(String ref, ItemStateRun.Span items) {
+    public List<CountedContent> countedContents(String ref, IndexSpan items) {
         return Sql.of(
                         "SELECT CAST(SUBSTRING(s.holder, 7) AS SIGNED) AS item, l.product_id, s.lot FROM rm_stock s JOIN rm_lot l ON l.id = s.lot"
                                 + " WHERE s.holder LIKE ? AND CAST(SUBSTRING(s.holder, 7) AS SIGNED) BETWEEN ? AND ?",
@@ -154,7 +155,7 @@ public class PartQueries {
     }
 
     /** Those that overlap these parts. */
-    public List<Fitting> fittings(String ref, ItemStateRun.Span parts) {
+    public List<Fitting> fittings(String ref, IndexSpan parts) {
         return Sql.of(
                         "SELECT part_first, part_last, in_author FROM rm_part WHERE part_ref = ? AND out_leaf = 0 AND part_first <= ? AND part_last >= ?",
                         ref,
@@ -187,7 +188,7 @@ public class PartQueries {
             """;
 
     /** The indices of a batch's parts that were taken out of a sold item, as far as they are near these. */
-    public BitSet used(String ref, ItemStateRun.Span parts) {
+    public BitSet used(String ref, IndexSpan parts) {
         BitSet used = new BitSet();
         Sql.of(
                         "SELECT u.part_first, u.part_last " + USED_PARTS
@@ -195,7 +196,7 @@ public class PartQueries {
                         ref,
                         parts.last(),
                         parts.first())
-                .list(session, row -> new ItemStateRun.Span(row.getInt("part_first"), row.getInt("part_last")))
+                .list(session, row -> new IndexSpan(row.getInt("part_first"), row.getInt("part_last")))
                 .forEach(span -> used.set(span.first(), span.last() + 1));
         return used;
     }
@@ -207,7 +208,7 @@ public class PartQueries {
      * Counted pieces that were built into neighbouring items, in the order of the log; considers the first 1,000 items and returns at most {@code
      * rowsMax} rows.
      */
-    public List<CountedPartsMovement> countedInto(String ref, ItemStateRun.Span items, int rowsMax) {
+    public List<CountedPartsMovement> countedInto(String ref, IndexSpan items, int rowsMax) {
         List<String> names = IntStream.rangeClosed(items.first(), items.last())
                 .limit(COUNTED_ITEMS_MAX)
                 .mapToObj(index -> ref + "/" + index)
@@ -221,7 +222,7 @@ public class PartQueries {
     }
 
     /** Parts of a batch that are in an item at present. */
-    public List<InstalledPartRange> inside(String ref, ItemStateRun.Span parts, String parentRef, int parentIndex) {
+    public List<InstalledPartRange> inside(String ref, IndexSpan parts, String parentRef, int parentIndex) {
         return session.createQuery(
                         "from InstalledPartRange p where p.parentRef = :parent and p.parentIndex = :index and p.id.partRef = :ref"
                                 + " and p.outLeaf = 0 and p.id.partFirst <= :last and p.partLast >= :first"
@@ -317,12 +318,12 @@ public class PartQueries {
                 bit);
     }
 
-    public List<ItemStateRun.Span> partsFromBatch(String itemRef, int index, String ref) {
+    public List<IndexSpan> partsFromBatch(String itemRef, int index, String ref) {
         return Sql.of(
                         "SELECT part_first, part_last FROM rm_part WHERE parent_ref = ? AND parent_index = ? AND part_ref = ? AND out_leaf = 0",
                         itemRef,
                         index,
                         ref)
-                .list(session, row -> new ItemStateRun.Span(row.getInt("part_first"), row.getInt("part_last")));
+                .list(session, row -> new IndexSpan(row.getInt("part_first"), row.getInt("part_last")));
     }
 }

@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.key.OrganisationKeyRepository;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -153,9 +154,7 @@ public class ReadModelQueries {
 
     /** The runs of a batch that overlap first…last, ascending. */
     public List<ItemStateRun> runs(String ref, int first, int last) {
-        return itemRunTableRepository
-                .read(ItemRunTable.READ_MODEL, ref, List.of(new ItemStateRun.Span(first, last)))
-                .stream()
+        return itemRunTableRepository.read(ItemRunTable.READ_MODEL, ref, List.of(new IndexSpan(first, last))).stream()
                 .filter(run -> run.last() >= first && run.first() <= last)
                 .toList();
     }
@@ -264,7 +263,7 @@ public class ReadModelQueries {
     }
 
     /** The entries that commissioned or released some of these items, in the order of their first item. */
-    public List<ItemJourneyStep> makings(String ref, ItemStateRun.Span items) {
+    public List<ItemJourneyStep> makings(String ref, IndexSpan items) {
         return session.createQuery(
                         "from ItemJourneyStep e where e.ref = :ref and e.act in ('commission', 'release')"
                                 + " and e.firstIndex <= :last and e.lastIndex >= :first"
@@ -277,7 +276,7 @@ public class ReadModelQueries {
     }
 
     /** Log indices of the entries in the journeys of these items. */
-    public List<Long> leavesOf(String ref, ItemStateRun.Span items) {
+    public List<Long> leavesOf(String ref, IndexSpan items) {
         return session.createQuery(
                         "select distinct e.id.leafIndex from ItemJourneyStep e where e.ref = :ref and e.firstIndex <= :last"
                                 + " and e.lastIndex >= :first order by e.id.leafIndex",
@@ -289,11 +288,11 @@ public class ReadModelQueries {
     }
 
     /** The items that this party has received or taken back from a buyer after this block time; the spans may overlap. */
-    public List<ItemStateRun.Span> arrivedAfter(String ref, String party, long blockTime) {
+    public List<IndexSpan> arrivedAfter(String ref, String party, long blockTime) {
         return session.createQuery(
                         "select distinct e.firstIndex, e.lastIndex from ItemJourneyStep e where e.ref = :ref and e.act in"
                                 + " ('receive', 'return') and e.author = :party and e.blockTime > :time",
-                        ItemStateRun.Span.class)
+                        IndexSpan.class)
                 .setParameter("ref", ref)
                 .setParameter("party", party)
                 .setParameter("time", blockTime)
@@ -301,12 +300,12 @@ public class ReadModelQueries {
     }
 
     /** The items that one of these parties commissioned or shipped; the spans may overlap. */
-    public List<ItemStateRun.Span> handled(String ref, ItemStateRun.Span items, Set<String> parties) {
+    public List<IndexSpan> handled(String ref, IndexSpan items, Set<String> parties) {
         return session.createQuery(
                         "select distinct e.firstIndex, e.lastIndex from ItemJourneyStep e where e.ref = :ref and e.act in"
                                 + " ('commission', 'ship') and e.author in (:parties) and e.firstIndex <= :last"
                                 + " and e.lastIndex >= :first",
-                        ItemStateRun.Span.class)
+                        IndexSpan.class)
                 .setParameter("ref", ref)
                 .setParameterList("parties", parties)
                 .setParameter("first", items.first())
@@ -315,7 +314,7 @@ public class ReadModelQueries {
     }
 
     /** Whether a party holds, held or is the addressee of one of these items. */
-    public boolean concerns(String ref, ItemStateRun.Span items, String party) {
+    public boolean concerns(String ref, IndexSpan items, String party) {
         return runs(ref, items.first(), items.last()).stream()
                         .map(ItemStateRun::state)
                         .anyMatch(state -> state.custodian().equals(party)
@@ -350,14 +349,13 @@ public class ReadModelQueries {
     }
 
     /** The items of a step's batch that entries have named since, up to an index of the log. A correction of the step does not restore these. */
-    public List<ItemStateRun.Span> touchedSince(ItemJourneyStep step, long beforeLeaf) {
-        Stream<ItemStateRun.Span> moved = stepsAfter(step.ref(), step.leafIndex()).stream()
+    public List<IndexSpan> touchedSince(ItemJourneyStep step, long beforeLeaf) {
+        Stream<IndexSpan> moved = stepsAfter(step.ref(), step.leafIndex()).stream()
                 .filter(other -> other.viaUnit().isEmpty() && other.leafIndex() < beforeLeaf)
-                .map(other -> new ItemStateRun.Span(other.first(), other.last()));
-        Stream<ItemStateRun.Span> recalled = itemRecalls(step.ref()).stream()
+                .map(other -> new IndexSpan(other.first(), other.last()));
+        Stream<IndexSpan> recalled = itemRecalls(step.ref()).stream()
                 .filter(flag -> Math.max(flag.leafIndex(), flag.liftedLeaf()) > step.leafIndex())
-                .map(flag -> new ItemStateRun.Span(
-                        flag.target().first(), flag.target().last()));
+                .map(flag -> new IndexSpan(flag.target().first(), flag.target().last()));
         return Stream.concat(moved, recalled).toList();
     }
 

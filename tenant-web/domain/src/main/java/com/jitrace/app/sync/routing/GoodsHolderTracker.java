@@ -6,6 +6,7 @@ import com.jitrace.app.sync.readmodel.ItemRunTableRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.AssemblyStatement;
 import com.jitrace.chain.entry.AssignLotStatement;
 import com.jitrace.chain.entry.BatchItems;
@@ -181,7 +182,7 @@ final class GoodsHolderTracker {
         runs.preload(items);
         for (BatchItems some : items) {
             parties.addAll(subjects.of(some.batch()));
-            for (ItemStateRun.Span span : ItemStateRun.Span.of(some)) {
+            for (IndexSpan span : ItemStateRun.spansOf(some)) {
                 for (ItemStateRun run : runs.within(some.batch(), span)) {
                     parties.add(run.state().custodian());
                     parties.add(run.state().addressee());

@@ -1,7 +1,7 @@
 package com.jitrace.app.sync.routing;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -54,7 +54,7 @@ class ShippedUnitRepository {
                         session,
                         row -> new ShippedUnitSnapshot.Items(
                                 row.getString("ref"),
-                                new ItemStateRun.Span(row.getInt("first_index"), row.getInt("last_index")),
+                                new IndexSpan(row.getInt("first_index"), row.getInt("last_index")),
                                 row.getString("unit")));
         List<ShippedUnitSnapshot.Step> steps = Sql.of(
                         "SELECT unit, leaf_index, act, author, to_party, entry, block_time FROM routed_unit_step WHERE unit IN (?) AND leaf_index < ?",

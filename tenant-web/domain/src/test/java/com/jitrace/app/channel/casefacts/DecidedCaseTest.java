@@ -31,9 +31,7 @@ class DecidedCaseTest {
     void aDecidedCaseKeepsItsItemsAndChecksWhenTheirSourcesAreGone() {
         long id = TROUBLES.copied(12);
         List<Object> before = evidence(id);
-        assertThat(WINE.asBrand(() -> caseViewService.of(id, CaseFactQueries::checks))
-                        .orElseThrow())
-                .isNotEmpty();
+        assertThat(WINE.asBrand(() -> caseViewService.checks(id)).orElseThrow()).isNotEmpty();
 
         decide(id);
         execute(Sql.of("DELETE FROM item_check_day WHERE ref = ? AND item_index = 12", WINE.ref()));
@@ -67,7 +65,10 @@ class DecidedCaseTest {
     }
 
     private List<Object> evidence(long id) {
-        return WINE.asBrand(() -> caseViewService.of(id, facts -> List.<Object>of(facts.items(), facts.checks())))
+        return WINE.asBrand(() -> caseViewService
+                        .items(id)
+                        .map(items -> List.<Object>of(
+                                items, caseViewService.checks(id).orElseThrow())))
                 .orElseThrow();
     }
 

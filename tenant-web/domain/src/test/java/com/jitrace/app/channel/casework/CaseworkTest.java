@@ -3,7 +3,7 @@ package com.jitrace.app.channel.casework;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.app.channel.casefacts.CaseFactQueries;
+import com.jitrace.app.channel.casefacts.CaseFactReader;
 import com.jitrace.app.channel.casefacts.CaseItemGroup;
 import com.jitrace.app.channel.casefacts.CheckPlace;
 import com.jitrace.app.channel.question.AlertPartnerQuestionService;
@@ -98,7 +98,7 @@ class CaseworkTest {
                         "ASKED Where is this bottle?",
                         "ANSWERED On our shelf",
                         "DECIDED The original is at the shop");
-        assertThat(file.way()).extracting(CaseFactQueries.WayStep::act).containsExactly("receive", "ship", "release");
+        assertThat(file.way()).extracting(CaseFactReader.WayStep::act).containsExactly("receive", "ship", "release");
         assertThat(WINE.asBrand(() -> caseViewService
                         .page(id, ListQuery.FIRST_PAGE)
                         .orElseThrow()

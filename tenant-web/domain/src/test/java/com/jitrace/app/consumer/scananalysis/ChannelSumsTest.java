@@ -55,13 +55,13 @@ class ChannelSumsTest {
 
         DATABASES.inTransaction(brand.id(), () -> {
             APPLICATION
-                    .the(CheckSightingRepository.Factory.class)
-                    .create(Sql.of("item_index % 5 = 0"))
+                    .the(CheckSightingRepository.class)
+                    .where(Sql.of("item_index % 5 = 0"))
                     .with(CheckConcern.OUTSIDE)
                     .changeTo(CheckConcern.LOST);
             APPLICATION
-                    .the(CheckSightingRepository.Factory.class)
-                    .create(Sql.of("item_index % 7 = 0 AND place = 'IT-25'"))
+                    .the(CheckSightingRepository.class)
+                    .where(Sql.of("item_index % 7 = 0 AND place = 'IT-25'"))
                     .delete();
             return true;
         });

@@ -38,7 +38,7 @@ class DeliveryComparisonTest {
                 List.of(new Scan("case", ItemSet.of("7F3KQ", 0, 3))),
                 List.of(piece(2), piece(4)));
         assertThat(comparison.there().stretches())
-                .extracting(one -> one.span().first() + "-" + one.span().last())
+                .extracting(one -> one.first() + "-" + one.last())
                 .containsExactly("0-1", "3-3");
         assertThat(comparison.differences())
                 .extracting(one -> one.kind() + " " + one.subject())

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.delivery.DeliveryReceiptPlan.Coming;
 import com.jitrace.app.goods.selection.ItemSet;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +30,6 @@ class DeliveryReceiptPlanTest {
     }
 
     private static Coming coming(int first, int last, String unit) {
-        return new Coming(new ItemSet.Stretch("7F3KQ", new ItemStateRun.Span(first, last)), unit);
+        return new Coming(new ItemNumberRange("7F3KQ", first, last), unit);
     }
 }

@@ -3,9 +3,8 @@ package com.jitrace.app.goods.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.delivery.DamagedOrMissingGoodsReport.Kind;
-import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -75,7 +74,7 @@ class ReportedPieceStateTest {
 
     private static DamagedOrMissingGoodsReport.Subject subject(Kind kind, boolean held) {
         return new DamagedOrMissingGoodsReport.Subject(
-                kind, "winery", "shop", new ItemSet.Stretch("7F3KQ", new ItemStateRun.Span(57, 59)), held);
+                kind, "winery", "shop", new ItemNumberRange("7F3KQ", 57, 59), held);
     }
 
     private static ItemState held(String custodian, String addressee) {

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.printing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.selection.ItemSet;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.EventGoods;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -15,7 +15,7 @@ class ItemRangesTest {
         ItemSet items = ItemSet.of("7F3KQ", 0, 250_000)
                 .or(ItemSet.of(IntStream.range(0, 5_000)
                         .map(at -> 900_000 + 3 * at)
-                        .mapToObj(first -> new ItemSet.Stretch("7F3KQ", new ItemStateRun.Span(first, first + 1)))
+                        .mapToObj(first -> new ItemNumberRange("7F3KQ", first, first + 1))
                         .toList()));
         assertThat(ItemRanges.parse("7F3KQ", ItemRanges.text(items)).stretches())
                 .isEqualTo(items.stretches());

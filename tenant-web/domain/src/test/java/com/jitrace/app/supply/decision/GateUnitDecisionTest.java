@@ -7,7 +7,7 @@ import com.jitrace.app.supply.decision.GateScanFacts.Warnings;
 import com.jitrace.app.supply.decision.GateScanFacts.Whereabouts;
 import com.jitrace.app.supply.gate.GatePartNumberCoverage;
 import com.jitrace.app.supply.gate.SamplingPlan;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ class GateUnitDecisionTest {
             new Known(BRAKE, Whereabouts.ARRIVING_IN_UNIT, true, true, new Warnings(true, false));
 
     private static ScannedUnitFacts.Stretch stretch(int first, int last, GateScanFacts facts) {
-        return new ScannedUnitFacts.Stretch("BATCH", new ItemStateRun.Span(first, last), facts);
+        return new ScannedUnitFacts.Stretch("BATCH", new IndexSpan(first, last), facts);
     }
 
     private static GateUnitDecision judged(Whereabouts where, ScannedUnitFacts.Stretch... parts) {
@@ -56,14 +56,12 @@ class GateUnitDecisionTest {
                                 GateRefusalReason.RECALLED)));
         assertThat(judged.troubles())
                 .containsExactly(
-                        new GatePartUnit.FaultyRange(
-                                "BATCH", new ItemStateRun.Span(4, 6), List.of(GateRefusalReason.RECALLED)),
+                        new GatePartUnit.FaultyRange("BATCH", new IndexSpan(4, 6), List.of(GateRefusalReason.RECALLED)),
                         new GatePartUnit.FaultyRange(
                                 "BATCH",
-                                new ItemStateRun.Span(7, 7),
+                                new IndexSpan(7, 7),
                                 List.of(GateRefusalReason.NOT_AUTHORISED, GateRefusalReason.WRONG_PART)),
-                        new GatePartUnit.FaultyRange(
-                                "BATCH", new ItemStateRun.Span(8, 8), List.of(GateRefusalReason.UNKNOWN)));
+                        new GatePartUnit.FaultyRange("BATCH", new IndexSpan(8, 8), List.of(GateRefusalReason.UNKNOWN)));
     }
 
     @Test
@@ -87,10 +85,10 @@ class GateUnitDecisionTest {
                 List.of(
                         new GatePartUnit.FaultyRange(
                                 "D8F1C",
-                                new ItemStateRun.Span(4, 6),
+                                new IndexSpan(4, 6),
                                 List.of(GateRefusalReason.RECALLED, GateRefusalReason.ON_HOLD)),
                         new GatePartUnit.FaultyRange(
-                                "D8F1C", new ItemStateRun.Span(9, 9), List.of(GateRefusalReason.UNKNOWN))));
+                                "D8F1C", new IndexSpan(9, 9), List.of(GateRefusalReason.UNKNOWN))));
         assertThat(unit.written())
                 .hasToString("{\"parts\":[{\"first\":4,\"last\":6,\"reasons\":\"RECALLED ON_HOLD\",\"ref\":\"D8F1C\"},"
                         + "{\"first\":9,\"last\":9,\"reasons\":\"UNKNOWN\",\"ref\":\"D8F1C\"}]}");

@@ -3,8 +3,7 @@ package com.jitrace.app.supply.quality;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.supply.hold.PartHold;
-import com.jitrace.app.supply.trace.TraceOrigin;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -40,18 +39,16 @@ class QualityNoticeGoodsTest {
         return new QualityNoticeGoods("", stretches(names));
     }
 
-    private static List<TraceOrigin.Stretch> stretches(String... names) {
+    private static List<ItemNumberRange> stretches(String... names) {
         return Arrays.stream(names)
                 .map(name -> name.split("[/-]"))
-                .map(part -> new TraceOrigin.Stretch(
-                        part[0], new ItemStateRun.Span(Integer.parseInt(part[1]), Integer.parseInt(part[2]))))
+                .map(part -> new ItemNumberRange(part[0], Integer.parseInt(part[1]), Integer.parseInt(part[2])))
                 .toList();
     }
 
     private static List<String> names(QualityNoticeGoods goods) {
         return goods.items().stream()
-                .map(some -> some.ref() + "/" + some.span().first() + "-"
-                        + some.span().last())
+                .map(some -> some.ref() + "/" + some.first() + "-" + some.last())
                 .toList();
     }
 }

@@ -2,8 +2,7 @@ package com.jitrace.app.supply.recall;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.supply.trace.TraceOrigin;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.ChainLimits;
 import com.jitrace.chain.entry.RecallScope;
 import java.util.ArrayList;
@@ -26,7 +25,7 @@ class AssemblyRecallServiceTest {
 
     @Test
     void scatteredItemsAreAsManyEntriesAsTheirRangesNeed() {
-        List<TraceOrigin.Stretch> scattered = new ArrayList<>();
+        List<ItemNumberRange> scattered = new ArrayList<>();
         for (int i = 0; i <= ChainLimits.ENTRY_RANGES_MAX; i++) {
             scattered.add(stretch(2 * i, 2 * i));
         }
@@ -42,7 +41,7 @@ class AssemblyRecallServiceTest {
                 .toList();
     }
 
-    private static TraceOrigin.Stretch stretch(int first, int last) {
-        return new TraceOrigin.Stretch("7F3KQ", new ItemStateRun.Span(first, last));
+    private static ItemNumberRange stretch(int first, int last) {
+        return new ItemNumberRange("7F3KQ", first, last);
     }
 }

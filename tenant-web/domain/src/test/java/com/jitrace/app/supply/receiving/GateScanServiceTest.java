@@ -20,9 +20,9 @@ import com.jitrace.app.supply.decision.GateVerdictKind;
 import com.jitrace.app.supply.gate.SamplingPlan;
 import com.jitrace.app.supply.part.CaseLabelService;
 import com.jitrace.app.supply.purchasing.PartReturnService;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestWorks;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import java.io.IOException;
@@ -269,7 +269,7 @@ class GateScanServiceTest {
         assertThat(WORKS.scan(gate, cases.getFirst())).isEqualTo("ACCEPT");
         WORKS.measure(gate, 41, THICK);
         assertThat(WORKS.supplier(GateFeedbackService.class, GateFeedbackService::newest))
-                .filteredOn(answer -> answer.among().equals(new ItemStateRun.Span(41, 41)))
+                .filteredOn(answer -> answer.among().equals(new IndexSpan(41, 41)))
                 .as("the supplier is not told what to scan")
                 .flatExtracting(GateFeedbackService.GateAnswer::reasons)
                 .containsExactly(GateRefusalReason.OUT_OF_TOLERANCE);

@@ -3,7 +3,7 @@ package com.jitrace.app.supply.trace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.sync.readmodel.InstalledPartRange;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -71,7 +71,7 @@ class AssemblyGraphSearchTest {
         more.add("7F3KQ", 8, 11);
         more.add("8F3KQ", 5, 5);
         WhereUsedFinder.Items fresh = all.take(more);
-        assertThat(fresh.stretches().stream().map(TraceOrigin.Stretch::name)).containsExactly("7F3KQ/10-11", "8F3KQ/5");
+        assertThat(fresh.stretches().stream().map(ItemNumberRange::name)).containsExactly("7F3KQ/10-11", "8F3KQ/5");
         assertThat(all.count()).isEqualTo(13);
         assertThat(all.take(more).isEmpty()).isTrue();
     }
@@ -82,8 +82,8 @@ class AssemblyGraphSearchTest {
                 (level, max) -> {
                     asked++;
                     List<List<AssemblyGraphSearch.Found>> found = new ArrayList<>();
-                    for (TraceOrigin.Stretch one : level) {
-                        found.add(inside.getOrDefault(one.span().first(), List.of()).stream()
+                    for (ItemNumberRange one : level) {
+                        found.add(inside.getOrDefault(one.first(), List.of()).stream()
                                 .<AssemblyGraphSearch.Found>map(i -> new AssemblyGraphSearch.Near(
                                         stretch(i), InstalledPartRange.Deed.UNTOLD, InstalledPartRange.Deed.UNTOLD))
                                 .toList());
@@ -96,11 +96,11 @@ class AssemblyGraphSearchTest {
     private static List<String> names(AssemblyGraphSearch walk) {
         return walk.steps().stream()
                 .map(step -> String.valueOf(
-                        ((AssemblyGraphSearch.Near) step.found()).items().span().first()))
+                        ((AssemblyGraphSearch.Near) step.found()).items().first()))
                 .toList();
     }
 
-    private static TraceOrigin.Stretch stretch(int index) {
-        return new TraceOrigin.Stretch("7F3KQ", new ItemStateRun.Span(index, index));
+    private static ItemNumberRange stretch(int index) {
+        return new ItemNumberRange("7F3KQ", index, index);
     }
 }

@@ -7,11 +7,11 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.OwnedByOne;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestSessions;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.rules.ReferenceWork;
 import com.jitrace.rules.TestSize;
 import java.sql.PreparedStatement;
@@ -197,19 +197,15 @@ class MillionPartsIT {
 
     private static void walkBack() {
         // the item, its assembly and nine parts
-        walk(
-                List.of(new TraceOrigin.Stretch(FINISHED, new ItemStateRun.Span(4_711, 4_711))),
-                kinship::parts,
-                1 + 1 + PARTS_EACH);
+        walk(List.of(new ItemNumberRange(FINISHED, 4_711, 4_711)), kinship::parts, 1 + 1 + PARTS_EACH);
     }
 
-    private static void walk(List<TraceOrigin.Stretch> from, AssemblyGraphSearch.Neighbours neighbours, int nodes) {
+    private static void walk(List<ItemNumberRange> from, AssemblyGraphSearch.Neighbours neighbours, int nodes) {
         AssemblyGraphSearch walk = AssemblyGraphSearch.from(from, neighbours, Trace.NODES_MAX);
         DATABASES.inTransaction(MAKER, () -> {
             for (AssemblyGraphSearch.Step step : walk.steps()) {
-                TraceOrigin.Stretch items = ((AssemblyGraphSearch.Near) step.found()).items();
-                assertThat(model.state(items.ref(), items.span().first()).status())
-                        .isNotEmpty();
+                ItemNumberRange items = ((AssemblyGraphSearch.Near) step.found()).items();
+                assertThat(model.state(items.ref(), items.first()).status()).isNotEmpty();
             }
             return true;
         });
@@ -233,9 +229,6 @@ class MillionPartsIT {
 
     private static TraceOrigin origin(int lot) {
         return new TraceOrigin(
-                "lot",
-                lotId(lot),
-                List.of(new TraceOrigin.Stretch(
-                        PARTS, new ItemStateRun.Span(lot * LOT_PARTS, (lot + 1) * LOT_PARTS - 1))));
+                "lot", lotId(lot), List.of(new ItemNumberRange(PARTS, lot * LOT_PARTS, (lot + 1) * LOT_PARTS - 1)));
     }
 }

@@ -4,10 +4,10 @@ import com.jitrace.app.goods.lot.MaterialUnitRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.UncodedPartStock;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.text.ItemNumberRange;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -61,17 +61,15 @@ public final class Relations {
         });
     }
 
-    private static TraceOrigin.Stretch item(String ref, int index) {
-        return new TraceOrigin.Stretch(ref, new ItemStateRun.Span(index, index));
+    private static ItemNumberRange item(String ref, int index) {
+        return new ItemNumberRange(ref, index, index);
     }
 
     private static Set<String> names(List<AssemblyGraphSearch.Found> found) {
         Set<String> names = new TreeSet<>();
         for (AssemblyGraphSearch.Found one : found) {
             if (one instanceof AssemblyGraphSearch.Near near) {
-                for (int i = near.items().span().first();
-                        i <= near.items().span().last();
-                        i++) {
+                for (int i = near.items().first(); i <= near.items().last(); i++) {
                     names.add(near.items().ref() + "/" + i);
                 }
             } else {

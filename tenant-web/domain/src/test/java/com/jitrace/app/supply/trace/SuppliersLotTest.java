@@ -2,8 +2,8 @@ package com.jitrace.app.supply.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.testing.TestWorks;
+import com.jitrace.app.text.ItemNumberRange;
 import org.junit.jupiter.api.Test;
 
 class SuppliersLotTest {
@@ -18,6 +18,6 @@ class SuppliersLotTest {
         assertThat(works.admin(TraceService.class, traceService -> traceService.find("L-2"))
                         .orElseThrow()
                         .items())
-                .containsExactly(new TraceOrigin.Stretch(works.ref, new ItemStateRun.Span(3, 6)));
+                .containsExactly(new ItemNumberRange(works.ref, 3, 6));
     }
 }

@@ -8,13 +8,13 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.TestReadModels;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UncodedPartStock;
 import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestSessions;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.AssembleStatement;
 import com.jitrace.chain.entry.AssemblyStatement;
 import com.jitrace.chain.entry.BatchItems;
@@ -273,7 +273,7 @@ class PartsProjectionTest {
     private static List<String> uses(int part) {
         return DATABASES.inTransaction(
                 ORGANISATION,
-                () -> APPLICATION.the(PartQueries.class).usesOf(PARTS, new ItemStateRun.Span(part, part), 100).stream()
+                () -> APPLICATION.the(PartQueries.class).usesOf(PARTS, new IndexSpan(part, part), 100).stream()
                         .sorted((one, other) ->
                                 Long.compare(one.in().leaf(), other.in().leaf()))
                         .map(use -> use.parentRef() + "/" + use.parentIndex() + (use.inside() ? "" : " out"))

@@ -15,6 +15,7 @@ import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.ChainLimits;
 import com.jitrace.chain.entry.EventDetails;
@@ -119,10 +120,10 @@ class ScatteredItemsTest {
         for (int round = 0; round < 30; round++) {
             String who = "p" + random.nextInt(3);
             int step = 1 << random.nextInt(11);
-            List<ItemStateRun.Span> spans = new ArrayList<>();
+            List<IndexSpan> spans = new ArrayList<>();
             for (int i = random.nextInt(step); i < holders.length; i += 2 + random.nextInt(step)) {
                 holders[i] = who;
-                spans.add(new ItemStateRun.Span(i, i));
+                spans.add(new IndexSpan(i, i));
             }
             DATABASES.inTransaction(ORGANISATION, () -> {
                 ItemRunBuffer runs =
@@ -142,17 +143,17 @@ class ScatteredItemsTest {
 
     @Test
     void runsAreFoundAlthoughAnotherReadModelHasOtherOnes() {
-        List<ItemStateRun.Span> asked = IntStream.rangeClosed(1, 20)
-                .mapToObj(i -> new ItemStateRun.Span(50 * i, 50 * i))
+        List<IndexSpan> asked = IntStream.rangeClosed(1, 20)
+                .mapToObj(i -> new IndexSpan(50 * i, 50 * i))
                 .toList();
-        for (List<ItemStateRun.Span> held : List.of(asked, List.of(new ItemStateRun.Span(0, 2_000)))) {
+        for (List<IndexSpan> held : List.of(asked, List.of(new IndexSpan(0, 2_000)))) {
             empty();
             DATABASES.inTransaction(ORGANISATION, () -> {
                 ItemRunBuffer written =
                         APPLICATION.the(ItemRunTableRepository.class).buffer(ItemRunTable.READ_MODEL);
                 held.forEach(span -> written.change(
                         "0THER",
-                        new ItemStateRun.Span(Math.max(0, span.first() - 5), span.last()),
+                        new IndexSpan(Math.max(0, span.first() - 5), span.last()),
                         state -> state.withCustodian(BRAND)));
                 written.flush();
 

@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.TestReadModels;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestSessions;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.rules.TestSeed;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,7 +38,7 @@ class ItemRunRepositoryTest {
             APPLICATION.the(OrganisationDirectory.class).prepare();
     private static final String REF = "R0WS1";
     private static final int ITEMS = 5 * StoredItemRun.GROUP_ITEMS + 7;
-    private static final ItemStateRun.Span ALL = new ItemStateRun.Span(0, ITEMS - 1);
+    private static final IndexSpan ALL = new IndexSpan(0, ITEMS - 1);
     private static final ItemState STOCK =
             new ItemState(ItemState.RELEASED, new ItemState.Custody("shop", "", "DE-HH"), "", "", "lot");
 
@@ -125,7 +126,7 @@ class ItemRunRepositoryTest {
                         .toList());
     }
 
-    private void assertPart(Session session, ItemStateRun.Span span) {
+    private void assertPart(Session session, IndexSpan span) {
         int item = span.first();
         assertThat(MODEL.state(REF, item)).isEqualTo(states[item]);
         assertThat(MODEL.stateAtCursor(REF, item).state()).isEqualTo(states[item]);
@@ -163,19 +164,16 @@ class ItemRunRepositoryTest {
                 .toList();
     }
 
-    private ItemStateRun.Span spanOfUpTo(int itemsMax) {
+    private IndexSpan spanOfUpTo(int itemsMax) {
         int first = random.nextInt(ITEMS);
-        return new ItemStateRun.Span(first, Math.min(ITEMS - 1, first + random.nextInt(itemsMax)));
+        return new IndexSpan(first, Math.min(ITEMS - 1, first + random.nextInt(itemsMax)));
     }
 
     private void sell(ItemRunBuffer rows, int item) {
-        change(
-                rows,
-                new ItemStateRun.Span(item, item),
-                state -> state.withAddressee("").soldIn("DE-HH"));
+        change(rows, new IndexSpan(item, item), state -> state.withAddressee("").soldIn("DE-HH"));
     }
 
-    private void change(ItemRunBuffer rows, ItemStateRun.Span span, UnaryOperator<ItemState> change) {
+    private void change(ItemRunBuffer rows, IndexSpan span, UnaryOperator<ItemState> change) {
         rows.change(REF, span, change);
         IntStream.rangeClosed(span.first(), span.last()).forEach(item -> states[item] = change.apply(states[item]));
     }

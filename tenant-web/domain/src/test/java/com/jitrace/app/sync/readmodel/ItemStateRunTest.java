@@ -2,6 +2,7 @@ package com.jitrace.app.sync.readmodel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.text.IndexSpan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -49,13 +50,13 @@ class ItemStateRunTest {
         List<ItemStateRun> runs = List.of();
         for (int n = 0; n < 2_000; n++) {
             String who = "p" + random.nextInt(3);
-            List<ItemStateRun.Span> spans = new ArrayList<>();
+            List<IndexSpan> spans = new ArrayList<>();
             for (int i = random.nextInt(20); i < items.length; i += 1 + random.nextInt(20)) {
                 int first = i;
                 for (int length = random.nextInt(8); length >= 0 && i < items.length; length--, i++) {
                     items[i] = (items[i] == null ? ItemState.UNTOLD : items[i]).withCustodian(who);
                 }
-                spans.add(new ItemStateRun.Span(first, i - 1));
+                spans.add(new IndexSpan(first, i - 1));
             }
             runs = ItemStateRun.change(runs, spans, s -> s.withCustodian(who));
             assertThat(runs).isEqualTo(asRuns(items));
@@ -75,12 +76,10 @@ class ItemStateRunTest {
                         new ItemStateRun(2, 3, ISSUED),
                         new ItemStateRun(4, 5, ItemState.UNTOLD),
                         new ItemStateRun(6, 7, RELEASED));
-        assertThat(new ItemStateRun.Span(0, 9).without(new ItemStateRun.Span(3, 5)))
-                .containsExactly(new ItemStateRun.Span(0, 2), new ItemStateRun.Span(6, 9));
-        assertThat(new ItemStateRun.Span(0, 9).without(new ItemStateRun.Span(0, 9)))
-                .isEmpty();
-        assertThat(new ItemStateRun.Span(0, 9).and(new ItemStateRun.Span(10, 11)))
-                .isEmpty();
+        assertThat(new IndexSpan(0, 9).without(new IndexSpan(3, 5)))
+                .containsExactly(new IndexSpan(0, 2), new IndexSpan(6, 9));
+        assertThat(new IndexSpan(0, 9).without(new IndexSpan(0, 9))).isEmpty();
+        assertThat(new IndexSpan(0, 9).and(new IndexSpan(10, 11))).isEmpty();
     }
 
     @Test
@@ -92,8 +91,8 @@ class ItemStateRunTest {
                 .isEqualTo(RELEASED.withCustodian("sender").withAddressee("x"));
     }
 
-    private static List<ItemStateRun.Span> spans(int first, int last) {
-        return List.of(new ItemStateRun.Span(first, last));
+    private static List<IndexSpan> spans(int first, int last) {
+        return List.of(new IndexSpan(first, last));
     }
 
     private static List<ItemStateRun> asRuns(ItemState[] items) {

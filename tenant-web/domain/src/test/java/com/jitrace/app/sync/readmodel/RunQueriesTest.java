@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestSessions;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.rules.TestSeed;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -106,7 +107,7 @@ class RunQueriesTest {
                                     .toList());
             return application
                     .the(ItemRunTableRepository.class)
-                    .read(ItemRunTable.READ_MODEL, REF, List.of(new ItemStateRun.Span(0, Integer.MAX_VALUE)));
+                    .read(ItemRunTable.READ_MODEL, REF, List.of(new IndexSpan(0, Integer.MAX_VALUE)));
         });
     }
 }

@@ -129,7 +129,7 @@ public final class WebBeans implements Extension {
             "console.layout.SubmissionList",
             "console.manufacturer.PartFilesBean",
             "console.quality.ComplaintTodoSource",
-            "console.quality.RecallList");
+            "console.quality.RecallsPage");
 
     void add(@Observes BeforeBeanDiscovery discovery) {
         Stream.of(

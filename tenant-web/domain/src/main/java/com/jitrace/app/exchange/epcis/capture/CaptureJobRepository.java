@@ -11,7 +11,7 @@ import org.hibernate.Session;
 /** The queue of captures in the open database, and the submissions that they wait for. */
 @Dependent
 class CaptureJobRepository {
-    static final Sql IS_OPEN = Sql.of("state IN ('NEW', 'PLANNED')");
+    private static final Sql IS_OPEN = Sql.of("state IN ('NEW', 'PLANNED')");
 
     /** @param awaitedBatches one on each line */
     record OpenRow(
@@ -47,11 +47,6 @@ class CaptureJobRepository {
                         IS_OPEN)
                 .first(session, OpenRow.class)
                 .map(row -> new RunningEpcisCapture(this, epcisCaptureRepository, row));
-    }
-
-    /** An open capture is due at once. */
-    static Sql dueTime() {
-        return Sql.of("SELECT 0 FROM epcis_capture WHERE ? LIMIT 1", IS_OPEN);
     }
 
     long insert(String id, String accountId, EpcisCapture.OnError onError, long now) {

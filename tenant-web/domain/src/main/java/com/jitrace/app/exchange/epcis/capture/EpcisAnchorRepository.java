@@ -2,6 +2,7 @@ package com.jitrace.app.exchange.epcis.capture;
 
 import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -60,9 +61,13 @@ class EpcisAnchorRepository {
                 .execute(session);
     }
 
-    /** @param withRetries whether those count that were postponed */
-    static Sql dueTime(boolean withRetries) {
-        return Sql.of("SELECT MIN(a.retry_at) FROM epcis_anchor a WHERE ?", isOpen(withRetries));
+    /** @param withRetries whether postponed anchors count */
+    long nextDueAt(boolean withRetries) {
+        return Sql.of(
+                        "SELECT COALESCE(MIN(a.retry_at), ?) FROM epcis_anchor a WHERE ?",
+                        ScheduledTask.NEVER,
+                        isOpen(withRetries))
+                .number(session);
     }
 
     /** Those that are not certified yet, oldest first. */

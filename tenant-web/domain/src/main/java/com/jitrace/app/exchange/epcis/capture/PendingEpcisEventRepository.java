@@ -10,6 +10,7 @@ import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.app.sync.readmodel.EntryFeedQueries;
 import com.jitrace.app.sync.readmodel.ReadModelCursorRepository;
 import jakarta.enterprise.context.Dependent;
@@ -53,19 +54,22 @@ class PendingEpcisEventRepository {
     private final LargeRowInsertRepository largeRowInsertRepository;
     private final EpcisCaptureRepository epcisCaptureRepository;
     private final ReadModelCursorRepository readModelCursorRepository;
+    private final CaptureJobRepository captureJobRepository;
 
     @Inject
     PendingEpcisEventRepository(
             Session session,
             LargeRowInsertRepository largeRowInsertRepository,
             EpcisCaptureRepository epcisCaptureRepository,
-            ReadModelCursorRepository readModelCursorRepository) {
+            ReadModelCursorRepository readModelCursorRepository,
+            CaptureJobRepository captureJobRepository) {
 
         this.session = session;
 
         this.largeRowInsertRepository = largeRowInsertRepository;
         this.epcisCaptureRepository = epcisCaptureRepository;
         this.readModelCursorRepository = readModelCursorRepository;
+        this.captureJobRepository = captureJobRepository;
     }
 
     static List<Object> values(long capture, EpcisHoldReason hold) {
@@ -279,16 +283,14 @@ class PendingEpcisEventRepository {
 
     /** The sender of an event that is due; empty while a capture is open. */
     Optional<String> senderToRetry(long now) {
-        return Sql.of(
-                        "SELECT account_id FROM epcis_open WHERE retried = TRUE AND ? <= ? AND NOT EXISTS (SELECT 1 FROM epcis_capture WHERE ?) LIMIT 1",
-                        DUE_AT,
-                        now,
-                        CaptureJobRepository.IS_OPEN)
-                .first(session, row -> row.getString("account_id"));
+        return Sql.of("SELECT account_id FROM epcis_open WHERE retried = TRUE AND ? <= ? LIMIT 1", DUE_AT, now)
+                .first(session, row -> row.getString("account_id"))
+                .filter(sender -> captureJobRepository.countOpen() == 0);
     }
 
-    static Sql dueTime() {
-        return Sql.of("SELECT MIN(?) FROM epcis_open WHERE retried = TRUE", DUE_AT);
+    long nextRetryAt() {
+        return Sql.of("SELECT COALESCE(MIN(?), ?) FROM epcis_open WHERE retried = TRUE", DUE_AT, ScheduledTask.NEVER)
+                .number(session);
     }
 
     /** Those with these keys that are still retried, in the order of their documents. */

@@ -87,7 +87,7 @@ final class RecordedEntryEvent {
     }
 
     static long count(GoodsSelection.Range range) {
-        return range.last() - range.first() + 1L;
+        return range.span().count();
     }
 
     /** The items whose codes it would show. */

@@ -1,6 +1,7 @@
 package com.jitrace.app.exchange.epcis.query;
 
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
+import com.jitrace.app.exchange.epcis.store.EpcisIndexedField;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -87,8 +88,16 @@ final class EpcisEventQueries {
         return Sql.joined(
                 " OR ",
                 narrowing.terms().stream()
-                        .map(term -> EpcisFilterQueries.condition(term.pattern(), term.field()))
+                        .map(term -> mayMatch(term.pattern(), term.field()))
                         .toList());
+    }
+
+    /** Returns a condition on the index that finds at least all terms that match. */
+    private static Sql mayMatch(EpcPattern pattern, EpcisIndexedField field) {
+        String term = field.term(pattern.start());
+        return pattern.open()
+                ? Sql.of("term >= ? AND term < ?", term, field.termAfterAllWith(pattern.start()))
+                : Sql.of("term = ?", term);
     }
 
     private static String index(EpcisEventQuery query) {

@@ -19,19 +19,11 @@ class EpcisFilterQueries {
         this.session = session;
     }
 
-    /** A condition on the index that finds at least all that match. */
-    static Sql condition(EpcPattern pattern, EpcisIndexedField field) {
-        String term = field.term(pattern.start());
-        return pattern.open()
-                ? Sql.of("term >= ? AND term < ?", term, term + Character.toString(Character.MAX_CODE_POINT))
-                : Sql.of("term = ?", term);
-    }
-
     List<String> nextValue(EpcisIndexedField field, String after) {
         return Sql.of(
-                        "SELECT term FROM epcis_term WHERE term > ? AND ? ORDER BY term LIMIT 1",
+                        "SELECT term FROM epcis_term WHERE term > ? AND term < ? ORDER BY term LIMIT 1",
                         field.term(after),
-                        condition(EpcPattern.any(), field))
+                        field.termAfterAllWith(EpcPattern.any().start()))
                 .list(session, row -> field.value(new String(row.getBytes("term"), StandardCharsets.UTF_8)));
     }
 }

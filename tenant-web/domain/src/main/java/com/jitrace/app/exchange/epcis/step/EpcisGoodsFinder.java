@@ -7,12 +7,12 @@ import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
 import com.jitrace.app.goods.code.ItemCodeAccessService.RevealedCodes;
 import com.jitrace.app.goods.selection.AccessCheckedCodeResolver;
-import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -104,16 +104,15 @@ class EpcisGoodsFinder {
                 .readOnly(self, () -> unitLabelRepository.unit(name).map(id -> epcisGoodsQueries.findUnit(id)))
                 .ifPresent(unit -> {
                     plan.countLoaded(unit.items().stream()
-                            .mapToInt(ItemSet.Stretch::count)
+                            .mapToInt(ItemNumberRange::count)
                             .sum());
                     contents.units().addAll(unit.units());
-                    for (ItemSet.Stretch some : unit.items()) {
+                    for (ItemNumberRange some : unit.items()) {
                         opened.computeIfAbsent(
                                         some.ref(),
                                         ref -> itemCodeAccessService.open(
                                                 self, CodePurpose.UNIT_CONTENTS, ref, some.count()))
-                                .ifPresent(codes -> IntStream.rangeClosed(
-                                                some.span().first(), some.span().last())
+                                .ifPresent(codes -> IntStream.rangeClosed(some.first(), some.last())
                                         .mapToObj(codes::item)
                                         .forEach(contents.items()::add));
                     }

@@ -1,6 +1,5 @@
 package com.jitrace.app.exchange.epcis.step;
 
-import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.EntryContentQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
@@ -14,7 +13,7 @@ import org.hibernate.Session;
 /** Finds the units and items that events name, in the open database. */
 @Dependent
 class EpcisGoodsQueries {
-    record StoredUnit(List<ItemSet.Stretch> items, List<String> units) {}
+    record StoredUnit(List<ItemNumberRange> items, List<String> units) {}
 
     private final Session session;
     private final UnitRepository unitRepository;
@@ -30,7 +29,7 @@ class EpcisGoodsQueries {
     StoredUnit findUnit(String id) {
         return new StoredUnit(
                 unitRepository.directlyInAny(List.of(id)).stream()
-                        .map(row -> new ItemSet.Stretch(row.ref(), row.run().span()))
+                        .map(row -> ItemNumberRange.of(row.ref(), row.run().span()))
                         .toList(),
                 Sql.of(
                                 "SELECT COALESCE(l.sscc, u.id) FROM (?) u LEFT JOIN unit_label l ON l.unit_id = u.id",

@@ -13,7 +13,7 @@ import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.hold.PartHoldRepository;
 import com.jitrace.app.supply.hold.StandardHoldReasons;
 import com.jitrace.app.supply.receiving.PartHoldService;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -66,8 +66,7 @@ class EpcisStopRecorder {
             return false;
         }
         List<PartHold.Target> items = ownItems(report).stretches().stream()
-                .map(some -> PartHold.Target.ofItems(
-                        some.ref(), some.span().first(), some.span().last()))
+                .map(some -> PartHold.Target.ofItems(some.ref(), some.first(), some.last()))
                 .toList();
         return unitOfWork.inTransaction(() -> {
             List<PartHold.Target> named =
@@ -94,7 +93,7 @@ class EpcisStopRecorder {
                 new EpcClassifier(goods, AuthorisableAct.OBSERVE, report.event().epcs(EpcisEvent.EPC_FIELDS));
         return ItemSet.of(goods.units.within(found.named).items().stream()
                 .filter(item -> item.brand().equals(report.context().self()))
-                .map(item -> new ItemSet.Stretch(item.ref(), new ItemStateRun.Span(item.index(), item.index())))
+                .map(item -> new ItemNumberRange(item.ref(), item.index(), item.index()))
                 .toList());
     }
 

@@ -13,7 +13,7 @@ import com.jitrace.app.goods.transport.Waypoint;
 import com.jitrace.app.goods.transport.WaypointService;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.LocalisableMessage;
 import com.jitrace.app.text.Texts;
@@ -107,14 +107,14 @@ class EpcisWaypointRecorder {
                         .map(uri -> uri.substring(Math.max(uri.lastIndexOf(':'), uri.lastIndexOf('/')) + 1)),
                 named.epcs().stream()
                         .flatMap(epc -> Stream.of("00", "401", "402").map(key -> Epc.part(epc, key))));
-        List<ItemSet.Stretch> items =
+        List<ItemNumberRange> items =
                 codeLookup
                         .locate(codeLookup
                                 .read(unitOfWork.user().organisation(), named.epcs())
                                 .values())
                         .values()
                         .stream()
-                        .map(item -> new ItemSet.Stretch(item.ref(), new ItemStateRun.Span(item.index(), item.index())))
+                        .map(item -> new ItemNumberRange(item.ref(), item.index(), item.index()))
                         .toList();
         return new WaypointService.NamedLoad(
                 filled(numbers),

@@ -55,4 +55,9 @@ public enum EpcisIndexedField {
         }
         return all;
     }
+
+    /** Returns a text that sorts after the terms of all values with this beginning. */
+    public String termAfterAllWith(String start) {
+        return term(start) + Character.toString(Character.MAX_CODE_POINT);
+    }
 }

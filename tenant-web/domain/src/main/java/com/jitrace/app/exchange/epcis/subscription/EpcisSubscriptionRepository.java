@@ -1,8 +1,9 @@
 package com.jitrace.app.exchange.epcis.subscription;
 
-import com.jitrace.app.exchange.epcis.work.EpcisTaskDueTimeQueries;
+import com.jitrace.app.exchange.epcis.work.EpcisTaskSchedule;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.app.sync.readmodel.EntryFeedQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -12,7 +13,7 @@ import org.hibernate.Session;
 
 /** Reads and writes the table {@code epcis_subscription} in the open database. */
 @Dependent
-class EpcisSubscriptionRepository implements EpcisTaskDueTimeQueries {
+class EpcisSubscriptionRepository implements EpcisTaskSchedule {
     /** A stream has work when there are new events, or when the read model has records that are no events yet. */
     private static final Sql HAS_WORK = Sql.of(
             "(NOT s.streams OR s.last_event < (SELECT last_event FROM epcis_counter) OR (SELECT last_leaf FROM epcis_counter) < ?)",
@@ -28,8 +29,12 @@ class EpcisSubscriptionRepository implements EpcisTaskDueTimeQueries {
     }
 
     @Override
-    public List<Sql> dueTimes() {
-        return List.of(Sql.of("SELECT MIN(s.due_at) FROM epcis_subscription s WHERE ?", HAS_WORK));
+    public long nextDueAt() {
+        return Sql.of(
+                        "SELECT COALESCE(MIN(s.due_at), ?) FROM epcis_subscription s WHERE ?",
+                        ScheduledTask.NEVER,
+                        HAS_WORK)
+                .number(session);
     }
 
     List<Due> due(long now) {

@@ -25,7 +25,7 @@ class EpcisWorker implements BackgroundWork, ScheduledTask {
     private final RequestContextController requests;
     private final ChainAvailability chain;
     private final WorkRunner runner;
-    private final EpcisWorkQueries epcisWorkQueries;
+    private final List<EpcisTaskSchedule> schedules;
 
     @Inject
     EpcisWorker(
@@ -33,18 +33,19 @@ class EpcisWorker implements BackgroundWork, ScheduledTask {
             RequestContextController requests,
             ChainAvailability chain,
             WorkRunner runner,
-            EpcisWorkQueries epcisWorkQueries) {
+            @Any Instance<EpcisTaskSchedule> schedules) {
         this.tasks = tasks;
         this.requests = requests;
         this.chain = chain;
         this.runner = runner;
-        this.epcisWorkQueries = epcisWorkQueries;
+        this.schedules = schedules.stream().toList();
     }
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
 
-        return look -> epcisWorkQueries.nextDueAt();
+        return look ->
+                schedules.stream().mapToLong(EpcisTaskSchedule::nextDueAt).min().orElseThrow();
     }
 
     @Override

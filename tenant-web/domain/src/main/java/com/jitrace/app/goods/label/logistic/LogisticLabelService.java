@@ -10,6 +10,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -75,7 +76,7 @@ public class LogisticLabelService {
                         unit,
                         read(() -> ItemSet.of(unitRepository.contents(unit).stream()
                                 .map(row ->
-                                        new ItemSet.Stretch(row.ref(), row.run().span()))
+                                        ItemNumberRange.of(row.ref(), row.run().span()))
                                 .toList())))
                         .stream())
                 .toList();

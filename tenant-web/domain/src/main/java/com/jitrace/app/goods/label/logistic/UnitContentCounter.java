@@ -11,6 +11,8 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -51,19 +53,19 @@ class UnitContentCounter {
 
     /** @param pieces at least one; all goods in a unit are of one brand */
     LogisticUnit describe(String number, ItemSet pieces) {
-        List<ItemSet.Stretch> stretches = pieces.stretches();
+        List<ItemNumberRange> stretches = pieces.stretches();
         OrganisationId brand =
                 codeLookup.findBatch(stretches.getFirst().ref()).orElseThrow().brand();
         return new LogisticUnit(number, databases.readOnly(brand, () -> contents(stretches)), names(stretches));
     }
 
-    private List<LogisticUnit.Content> contents(List<ItemSet.Stretch> stretches) {
+    private List<LogisticUnit.Content> contents(List<ItemNumberRange> stretches) {
         List<LogisticUnit.Content> contents = new ArrayList<>();
-        for (ItemSet.Stretch stretch : stretches) {
+        for (ItemNumberRange stretch : stretches) {
             CodeBatch batch = codeBatchRepository.find(stretch.ref()).orElseThrow();
             String product =
                     productRepository.find(batch.productId()).orElseThrow().name();
-            ItemStateRun.Span span = stretch.span();
+            IndexSpan span = stretch.span();
             for (ItemStateRun run : ItemStateRun.within(
                     readModelQueries.runs(batch.ref(), span.first(), span.last()), span.first(), span.last())) {
                 PrintedLot lot = Optional.of(run.state().lot())
@@ -88,11 +90,10 @@ class UnitContentCounter {
                 .values());
     }
 
-    private static String names(List<ItemSet.Stretch> stretches) {
+    private static String names(List<ItemNumberRange> stretches) {
         return stretches.stream()
                 .limit(RANGES_NAMED_MAX)
-                .map(one -> one.ref() + " " + (one.span().first() + 1)
-                        + (one.count() > 1 ? "-" + (one.span().last() + 1) : ""))
+                .map(one -> one.ref() + " " + (one.first() + 1) + (one.count() > 1 ? "-" + (one.last() + 1) : ""))
                 .collect(Collectors.joining(", ", "", stretches.size() > RANGES_NAMED_MAX ? " …" : ""));
     }
 }

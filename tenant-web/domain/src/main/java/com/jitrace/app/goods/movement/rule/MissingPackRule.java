@@ -66,7 +66,7 @@ class MissingPackRule implements MovementRule {
         return databases
                 .readOnly(
                         share.party().tenant(),
-                        () -> missingPackFinder.among(items.batch(), ItemStateRun.Span.of(items)))
+                        () -> missingPackFinder.among(items.batch(), ItemStateRun.spansOf(items)))
                 .stream()
                 .map(waiting -> MovementObstacle.of(
                         MovementRefusalReason.PACK_MISSING,

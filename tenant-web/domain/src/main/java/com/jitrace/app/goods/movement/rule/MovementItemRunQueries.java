@@ -6,6 +6,7 @@ import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemQueries;
 import com.jitrace.app.sync.readmodel.ItemRunRepository;
+import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -25,13 +26,12 @@ class MovementItemRunQueries {
     List<ItemRangeOrUnit> where(List<SelectionBrandShare> shares, Sql condition) {
         ItemSet named = ItemSet.ofItems(
                 shares.stream().flatMap(share -> share.items().stream()).toList());
-        List<ItemSet.Stretch> found =
+        List<ItemNumberRange> found =
                 itemRunRepository.where(Sql.of("r.ref IN (?) AND ?", named.refs(), condition)).stream()
-                        .map(row -> new ItemSet.Stretch(row.ref(), row.run().span()))
+                        .map(row -> ItemNumberRange.of(row.ref(), row.run().span()))
                         .toList();
         return ItemSet.of(found).and(named).stretches().stream()
-                .map(some -> ItemRangeOrUnit.items(
-                        some.ref(), some.span().first(), some.span().last()))
+                .map(some -> ItemRangeOrUnit.items(some.ref(), some.first(), some.last()))
                 .toList();
     }
 

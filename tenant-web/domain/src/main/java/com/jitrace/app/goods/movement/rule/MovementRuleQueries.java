@@ -3,9 +3,9 @@ package com.jitrace.app.goods.movement.rule;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.MovementStepQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -40,7 +40,7 @@ class MovementRuleQueries {
         BitSet hadBySender = new BitSet();
         BitSet back = new BitSet();
         for (MovementStepQueries.Custody got : movementStepQueries.custody(
-                goods.ref(), new ItemStateRun.Span(goods.first(), goods.last()), List.of(sender, addressee))) {
+                goods.ref(), new IndexSpan(goods.first(), goods.last()), List.of(sender, addressee))) {
             BitSet items = new BitSet();
             items.set(got.firstIndex(), got.lastIndex() + 1);
             items.andNot(hadBySender);

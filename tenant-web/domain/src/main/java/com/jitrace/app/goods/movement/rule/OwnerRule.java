@@ -9,8 +9,8 @@ import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.MovementStepQueries;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -48,7 +48,7 @@ class OwnerRule implements MovementRule {
     }
 
     private Stream<MovementObstacle> ownedAmong(BatchItems some) {
-        ItemStateRun.Span bounds = new ItemStateRun.Span(
+        IndexSpan bounds = new IndexSpan(
                 some.ranges().ranges().getFirst().first(), some.ranges().last());
         return movementStepQueries.ownedAmong(some.batch(), bounds).stream()
                 .filter(some.ranges()::contains)

@@ -18,6 +18,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.IndexRanges;
@@ -107,8 +108,8 @@ class PlannedGoodsReader {
                     clock.instant(),
                     movement.where().map(PlaceInput::region).orElse(""),
                     key.lot());
-            List<ItemStateRun.Span> spans =
-                    ItemStateRun.Span.of(ItemListJoiner.joined(some.stream()).getFirst());
+            List<IndexSpan> spans =
+                    ItemStateRun.spansOf(ItemListJoiner.joined(some.stream()).getFirst());
             stored.addAll(databases.readOnly(
                     brand, () -> packItemContextFactory.of(query.withOwn(own), key.ref(), spans, retaining)));
         });

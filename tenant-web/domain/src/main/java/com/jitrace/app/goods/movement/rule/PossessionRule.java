@@ -14,6 +14,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemRunBuffer;
 import com.jitrace.app.sync.readmodel.ItemRunTable;
 import com.jitrace.app.sync.readmodel.ItemRunTableRepository;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -83,11 +84,10 @@ class PossessionRule implements MovementRule {
                 .flatMap(some -> certified.within(some.ref(), some.span()).stream()
                         .filter(run -> run.state().custodian().equals(party)
                                 || run.state().addressee().equals(party))
-                        .map(run -> new ItemSet.Stretch(some.ref(), run.span())))
+                        .map(run -> ItemNumberRange.of(some.ref(), run.span())))
                 .toList());
         return named.without(own).stretches().stream()
-                .map(some -> ItemRangeOrUnit.items(
-                        some.ref(), some.span().first(), some.span().last()))
+                .map(some -> ItemRangeOrUnit.items(some.ref(), some.first(), some.last()))
                 .map(goods -> MovementObstacle.of(
                         guessable.contains(goods.ref())
                                 ? MovementRefusalReason.GUESSABLE_SERIAL

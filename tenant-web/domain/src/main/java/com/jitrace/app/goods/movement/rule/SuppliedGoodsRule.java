@@ -10,7 +10,7 @@ import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -41,14 +41,13 @@ class SuppliedGoodsRule implements MovementRule {
                         .flatMap(items -> supplied(share.party().tenant(), items).stretches().stream()))
                 .map(some -> MovementObstacle.of(
                         MovementRefusalReason.SUPPLIED,
-                        ItemRangeOrUnit.items(
-                                some.ref(), some.span().first(), some.span().last()),
+                        ItemRangeOrUnit.items(some.ref(), some.first(), some.last()),
                         ""))
                 .toList());
     }
 
     private ItemSet supplied(OrganisationId brand, BatchItems items) {
-        ItemStateRun.Span span = new ItemStateRun.Span(
+        IndexSpan span = new IndexSpan(
                 items.ranges().ranges().getFirst().first(), items.ranges().last());
         return ItemSet.of(
                         items.batch(),

@@ -8,7 +8,7 @@ import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -64,7 +64,7 @@ class UnfinishedRule implements MovementRule {
                         .among(
                                 movement.act(),
                                 batch.getKey(),
-                                new ItemStateRun.Span(
+                                new IndexSpan(
                                         batch.getValue().nextSetBit(0),
                                         batch.getValue().length() - 1))
                         .entrySet()

@@ -15,8 +15,8 @@ import com.jitrace.app.sync.readmodel.ItemRunBuffer;
 import com.jitrace.app.sync.readmodel.ItemRunTable;
 import com.jitrace.app.sync.readmodel.ItemRunTableRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -304,8 +304,7 @@ public class SerialIndex {
 
     private Set<SerialIndexRepository.Bound> withStatus(List<SerialIndexRepository.Bound> items, String status) {
         ItemRunBuffer runs = itemRunTableRepository.buffer(ItemRunTable.READ_MODEL);
-        Function<SerialIndexRepository.Bound, ItemStateRun.Span> span =
-                one -> new ItemStateRun.Span(one.index(), one.index());
+        Function<SerialIndexRepository.Bound, IndexSpan> span = one -> new IndexSpan(one.index(), one.index());
         items.stream()
                 .collect(Collectors.groupingBy(
                         SerialIndexRepository.Bound::ref, Collectors.mapping(span, Collectors.toList())))

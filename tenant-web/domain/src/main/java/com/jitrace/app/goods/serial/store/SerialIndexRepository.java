@@ -3,7 +3,6 @@ package com.jitrace.app.goods.serial.store;
 import com.jitrace.app.goods.serial.LabelLink;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.SerialAdoption;
-import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -259,6 +258,8 @@ public class SerialIndexRepository {
     }
 
     boolean hasSupplyLinks(String ref) {
-        return Sql.of("SELECT ?", SupplyLinkRepository.anyOf(ref)).number(session) == 1;
+        return Sql.of("SELECT EXISTS (SELECT 1 FROM supply_link WHERE ref = ?)", ref)
+                        .number(session)
+                == 1;
     }
 }

@@ -5,7 +5,6 @@ import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertWording;
 import com.jitrace.app.channel.casefacts.AlertCaseItems;
-import com.jitrace.app.channel.casefacts.CaseFactQueries;
 import com.jitrace.app.channel.casefacts.DailyCheckCount;
 import com.jitrace.app.channel.casework.CaseFile;
 import com.jitrace.app.channel.casework.CaseStepResult;
@@ -121,23 +120,22 @@ public class AlertCasePage {
 
     public AlertCaseItems items() {
         if (items == null) {
-            items = caseViewService.of(id(), CaseFactQueries::items).orElseThrow();
+            items = caseViewService.items(id()).orElseThrow();
         }
         return items;
     }
 
     public List<DailyCheckCount> checks() {
         if (checks == null) {
-            checks = caseViewService.of(id(), CaseFactQueries::checks).orElseThrow();
+            checks = caseViewService.checks(id()).orElseThrow();
         }
         return checks;
     }
 
     public String territory() {
         if (territory == null) {
-            territory = caseViewService
-                    .of(id(), facts -> facts.territory(consolePageContext.text()))
-                    .orElseThrow();
+            territory =
+                    caseViewService.territory(id(), consolePageContext.text()).orElseThrow();
         }
         return territory;
     }

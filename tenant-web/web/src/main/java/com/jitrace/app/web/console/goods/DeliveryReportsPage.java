@@ -5,7 +5,7 @@ import com.jitrace.app.goods.delivery.DeliveryDiscrepancyDecision;
 import com.jitrace.app.goods.delivery.DiscrepancySettlementService;
 import com.jitrace.app.goods.delivery.ReportedPieceState;
 import com.jitrace.app.goods.selection.ItemSet;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.web.console.form.ItemNumberIndexConverter;
 import com.jitrace.app.web.console.insight.DisplayNameLookup;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -99,14 +99,14 @@ public class DeliveryReportsPage implements Serializable {
     }
 
     public String goods(DamagedOrMissingPieces line) {
-        List<ItemSet.Stretch> all = ItemSet.of(row(line).stream()
-                        .map(one -> new ItemSet.Stretch(one.ref(), new ItemStateRun.Span(one.first(), one.last())))
+        List<ItemNumberRange> all = ItemSet.of(row(line).stream()
+                        .map(one -> new ItemNumberRange(one.ref(), one.first(), one.last()))
                         .toList())
                 .stretches();
-        ItemSet.Stretch first = all.getFirst();
+        ItemNumberRange first = all.getFirst();
         String product = displayNameLookup.productOf(first.ref());
         return (product.isEmpty() ? "" : product + " · ") + first.ref() + " "
-                + ItemNumberIndexConverter.of(first.span().first(), first.span().last()) + (all.size() > 1 ? " …" : "")
+                + ItemNumberIndexConverter.of(first.first(), first.last()) + (all.size() > 1 ? " …" : "")
                 + (line.outermost().isEmpty()
                         ? ""
                         : " · " + consolePageContext.say("goods.named-unit", line.outermost()));

@@ -75,9 +75,8 @@ public class DespatchesPage {
     public String goods(Despatch despatch) {
         return despatch.shipped().stream()
                 .limit(RANGES_SHOWN_MAX)
-                .map(one ->
-                        consolePageContext.items(one.ref() + "/" + one.span().first()
-                                + (one.count() == 1 ? "" : "-" + one.span().last())))
+                .map(one -> consolePageContext.items(
+                        one.ref() + "/" + one.first() + (one.count() == 1 ? "" : "-" + one.last())))
                 .collect(Collectors.joining("; ", "", despatch.shipped().size() > RANGES_SHOWN_MAX ? " …" : ""));
     }
 

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.guide;
 import com.jitrace.app.goods.firstlabel.FirstLabelPreviewService;
 import com.jitrace.app.goods.firstlabel.FirstLabelProgressService;
 import com.jitrace.app.goods.firstlabel.FirstLabelStatus;
-import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
+import com.jitrace.app.insight.numbers.GoodsOverviewService;
 import com.jitrace.app.web.console.label.SvgDataUrl;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
@@ -20,18 +20,18 @@ public class GuidedStartPage {
     private @Nullable List<FirstLabelPreviewService.ShownLabel> labels;
     private final FirstLabelProgressService firstLabelProgressService;
     private final FirstLabelPreviewService firstLabelPreviewService;
-    private final GoodsOverviewQueries goodsOverviewQueries;
+    private final GoodsOverviewService goodsOverviewService;
     private final ConsolePageContext consolePageContext;
 
     @Inject
     GuidedStartPage(
             FirstLabelProgressService firstLabelProgressService,
             FirstLabelPreviewService firstLabelPreviewService,
-            GoodsOverviewQueries goodsOverviewQueries,
+            GoodsOverviewService goodsOverviewService,
             ConsolePageContext consolePageContext) {
         this.firstLabelProgressService = firstLabelProgressService;
         this.firstLabelPreviewService = firstLabelPreviewService;
-        this.goodsOverviewQueries = goodsOverviewQueries;
+        this.goodsOverviewService = goodsOverviewService;
         this.consolePageContext = consolePageContext;
     }
 
@@ -71,6 +71,6 @@ public class GuidedStartPage {
     }
 
     public boolean isScanned() {
-        return goodsOverviewQueries.checksOf(now().ref(), 0).checks() > 0;
+        return goodsOverviewService.checksOf(now().ref(), 0).checks() > 0;
     }
 }

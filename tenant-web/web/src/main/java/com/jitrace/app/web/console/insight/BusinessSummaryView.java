@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.insight;
 
 import com.jitrace.app.insight.numbers.BusinessSummary;
-import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
+import com.jitrace.app.insight.numbers.GoodsOverviewService;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -20,19 +20,19 @@ import org.jspecify.annotations.Nullable;
 public class BusinessSummaryView {
     private static final String ROWS = "/console/numbers.xhtml?days=months&tab=";
 
-    private final GoodsOverviewQueries goodsOverviewQueries;
+    private final GoodsOverviewService goodsOverviewService;
     private final ConsolePageContext consolePageContext;
     private @Nullable BusinessSummary summary;
 
     @Inject
-    BusinessSummaryView(GoodsOverviewQueries goodsOverviewQueries, ConsolePageContext consolePageContext) {
-        this.goodsOverviewQueries = goodsOverviewQueries;
+    BusinessSummaryView(GoodsOverviewService goodsOverviewService, ConsolePageContext consolePageContext) {
+        this.goodsOverviewService = goodsOverviewService;
         this.consolePageContext = consolePageContext;
     }
 
     public BusinessSummary summary() {
         if (summary == null) {
-            summary = goodsOverviewQueries.summary();
+            summary = goodsOverviewService.summary();
         }
         return summary;
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.insight;
 
-import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
+import com.jitrace.app.insight.numbers.GoodsOverviewService;
 import com.jitrace.app.insight.numbers.PageRefreshQueries;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.web.console.layout.PageAddress;
@@ -18,21 +18,21 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class LatestMovementsAndTopItems {
     private final PageRefreshQueries pageRefreshQueries;
-    private final GoodsOverviewQueries goodsOverviewQueries;
+    private final GoodsOverviewService goodsOverviewService;
     private final GoodsNameQueries goodsNameQueries;
     private final PageAddress pageAddress;
     private final Map<String, GoodsNameQueries.BatchProduct> products = new HashMap<>();
     private @Nullable List<PageRefreshQueries.Happening> newest;
-    private @Nullable List<GoodsOverviewQueries.CheckedItem> checked;
+    private @Nullable List<GoodsOverviewService.CheckedItem> checked;
 
     @Inject
     LatestMovementsAndTopItems(
             PageRefreshQueries pageRefreshQueries,
-            GoodsOverviewQueries goodsOverviewQueries,
+            GoodsOverviewService goodsOverviewService,
             GoodsNameQueries goodsNameQueries,
             PageAddress pageAddress) {
         this.pageRefreshQueries = pageRefreshQueries;
-        this.goodsOverviewQueries = goodsOverviewQueries;
+        this.goodsOverviewService = goodsOverviewService;
         this.goodsNameQueries = goodsNameQueries;
         this.pageAddress = pageAddress;
     }
@@ -46,11 +46,11 @@ public class LatestMovementsAndTopItems {
         return newest;
     }
 
-    public List<GoodsOverviewQueries.CheckedItem> oftenChecked() {
+    public List<GoodsOverviewService.CheckedItem> oftenChecked() {
         if (checked == null) {
-            checked = goodsOverviewQueries.oftenChecked(pageAddress.text("product"));
+            checked = goodsOverviewService.oftenChecked(pageAddress.text("product"));
             products.putAll(goodsNameQueries.products(
-                    checked.stream().map(GoodsOverviewQueries.CheckedItem::ref).toList()));
+                    checked.stream().map(GoodsOverviewService.CheckedItem::ref).toList()));
         }
         return checked;
     }

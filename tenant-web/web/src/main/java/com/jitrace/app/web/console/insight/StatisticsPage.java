@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.insight;
 
 import com.jitrace.app.insight.numbers.BookGrouping;
 import com.jitrace.app.insight.numbers.BookPeriod;
-import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
+import com.jitrace.app.insight.numbers.GoodsOverviewService;
 import com.jitrace.app.insight.numbers.Measures;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.json.JsonFactory;
@@ -38,7 +38,7 @@ public class StatisticsPage {
      */
     public record FigureLine(String key, String name, Measures figures) {}
 
-    private final GoodsOverviewQueries goodsOverviewQueries;
+    private final GoodsOverviewService goodsOverviewService;
     private final PartyPlaceAndTimeWording partyPlaceAndTimeWording;
     private final PageAddress pageAddress;
     private final ConsolePageContext consolePageContext;
@@ -47,11 +47,11 @@ public class StatisticsPage {
 
     @Inject
     StatisticsPage(
-            GoodsOverviewQueries goodsOverviewQueries,
+            GoodsOverviewService goodsOverviewService,
             PartyPlaceAndTimeWording partyPlaceAndTimeWording,
             PageAddress pageAddress,
             ConsolePageContext consolePageContext) {
-        this.goodsOverviewQueries = goodsOverviewQueries;
+        this.goodsOverviewService = goodsOverviewService;
         this.partyPlaceAndTimeWording = partyPlaceAndTimeWording;
         this.pageAddress = pageAddress;
         this.consolePageContext = consolePageContext;
@@ -149,30 +149,30 @@ public class StatisticsPage {
     }
 
     private List<FigureLine> read(String by) {
-        GoodsOverviewQueries.Cut cut = new GoodsOverviewQueries.Cut(
+        GoodsOverviewService.Cut cut = new GoodsOverviewService.Cut(
                 isByMonths() ? 0 : days(),
                 BookPeriod.MONTHS_OF_A_YEAR,
                 pageAddress.text(pageAddress.page().equals("product") ? "id" : "product"),
                 pageAddress.text("place"));
         return switch (by) {
             case "total" ->
-                lines(goodsOverviewQueries.read(cut, BookGrouping.TOTAL), all -> all, all -> all)
+                lines(goodsOverviewService.read(cut, BookGrouping.TOTAL), all -> all, all -> all)
                         .toList();
             case "product" ->
                 largestFirst(lines(
-                        goodsOverviewQueries.byProduct(cut),
+                        goodsOverviewService.byProduct(cut),
                         GoodsNameQueries.BatchProduct::id,
                         GoodsNameQueries.BatchProduct::name));
             case "partner" ->
                 largestFirst(lines(
-                        goodsOverviewQueries.read(cut, BookGrouping.PARTY),
+                        goodsOverviewService.read(cut, BookGrouping.PARTY),
                         party -> party,
                         party -> party.isEmpty()
                                 ? consolePageContext.say("stage.issued")
                                 : partyPlaceAndTimeWording.party(party)));
             case "time" ->
                 lines(
-                                new TreeMap<>(goodsOverviewQueries.read(
+                                new TreeMap<>(goodsOverviewService.read(
                                                 cut, isByMonths() ? BookGrouping.MONTH : BookGrouping.DAY))
                                         .descendingMap(),
                                 time -> "",
@@ -180,7 +180,7 @@ public class StatisticsPage {
                         .toList();
             default ->
                 largestFirst(lines(
-                        goodsOverviewQueries.read(cut, BookGrouping.PLACE),
+                        goodsOverviewService.read(cut, BookGrouping.PLACE),
                         code -> code,
                         code -> code.isEmpty()
                                 ? consolePageContext.say("goods.no-place")

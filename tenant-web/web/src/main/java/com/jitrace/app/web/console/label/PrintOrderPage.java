@@ -1,11 +1,11 @@
 package com.jitrace.app.web.console.label;
 
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.goods.printing.PrintOrder;
 import com.jitrace.app.goods.printing.PrintOrderViewService;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.web.console.form.ItemNumberIndexConverter;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
@@ -78,14 +78,13 @@ public class PrintOrderPage {
     }
 
     public String range(PrintOrder one) {
-        return new ItemNumberRange(one.ref(), one.span().first(), one.span().last()).in(consolePageContext.text());
+        return ItemNumberRange.of(one.ref(), one.span()).in(consolePageContext.text());
     }
 
     /** As a report takes them. */
     public String numbers(ItemSet items) {
         return items.stretches().stream()
-                .map(one -> ItemNumberIndexConverter.of(
-                        one.span().first(), one.span().last()))
+                .map(one -> ItemNumberIndexConverter.of(one.first(), one.last()))
                 .collect(Collectors.joining(", "));
     }
 

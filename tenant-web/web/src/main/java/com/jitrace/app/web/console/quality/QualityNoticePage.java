@@ -7,7 +7,7 @@ import com.jitrace.app.supply.quality.QualityNotice;
 import com.jitrace.app.supply.quality.QualityNoticeGoods;
 import com.jitrace.app.supply.quality.QualityNoticeRecallState;
 import com.jitrace.app.supply.quality.QualityNoticeViewService;
-import com.jitrace.app.supply.trace.TraceOrigin;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.web.console.insight.DisplayNameLookup;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.trace.FaultImpactWording;
@@ -115,7 +115,7 @@ public class QualityNoticePage {
     public List<String> items() {
         return view().orElseThrow().goods().items().stream()
                 .limit(QualityNoticeGoods.STRETCHES_MAX)
-                .map(TraceOrigin.Stretch::name)
+                .map(ItemNumberRange::name)
                 .toList();
     }
 
@@ -128,7 +128,7 @@ public class QualityNoticePage {
             return List.of();
         }
         long named = view().orElseThrow().goods().items().stream()
-                .mapToLong(TraceOrigin.Stretch::count)
+                .mapToLong(ItemNumberRange::count)
                 .sum();
         return Stream.concat(
                         Stream.of(new FaultImpactWording.Line(consolePageContext.say("trace.reach.named"), named)),

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.trace;
 
 import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.supply.attachment.AttachmentRow;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -30,6 +30,6 @@ public class AttachmentsView {
 
     private List<AttachmentRow> read(String item) {
         ItemReference name = ItemReference.parse(item);
-        return attachmentReader.ofItems(name.batch(), new ItemStateRun.Span(name.index(), name.index()));
+        return attachmentReader.ofItems(name.batch(), new IndexSpan(name.index(), name.index()));
     }
 }

@@ -52,7 +52,7 @@ public class GateDecisionsView {
             return List.of();
         }
         String ref = item.items().ref();
-        int index = item.items().span().first();
+        int index = item.items().first();
         List<Line> lines = new ArrayList<>();
         decidedScanQueries.about(ref, index).forEach(scan -> lines.add(line(scan)));
         for (PartHold hold : partHoldService.everOn(item.state().lot(), ref, index)) {

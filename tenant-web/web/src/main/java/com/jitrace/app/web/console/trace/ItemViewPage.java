@@ -5,14 +5,14 @@ import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.custody.GoodsInCustodyService;
 import com.jitrace.app.goods.custody.VisibleItem;
 import com.jitrace.app.goods.custody.VisibleItemService;
-import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
+import com.jitrace.app.insight.numbers.GoodsOverviewService;
 import com.jitrace.app.supply.trace.ItemStateCounts;
-import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.supply.trace.TraceService;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.MovementOnBehalfDetector;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.web.console.form.ItemNumberIndexConverter;
 import com.jitrace.app.web.console.insight.DisplayNameLookup;
 import com.jitrace.app.web.console.insight.PartyPlaceAndTimeWording;
@@ -55,12 +55,12 @@ public class ItemViewPage {
     private TraceService traceService;
 
     @Inject
-    private GoodsOverviewQueries goodsOverviewQueries;
+    private GoodsOverviewService goodsOverviewService;
 
     private String code = "";
     private @Nullable List<ItemWarningsView.Said> said;
     private @Nullable Optional<VisibleItem> item;
-    private @Nullable Optional<TraceOrigin.Stretch> located;
+    private @Nullable Optional<ItemNumberRange> located;
     private @Nullable List<Step> journey;
     private @Nullable List<GoodsInCustodyService.CaseOnPallet> cases;
     private @Nullable Optional<GoodsInCustodyService.UnitView> unit;
@@ -158,7 +158,7 @@ public class ItemViewPage {
     }
 
     /** Batch and index of the item; the typed code does not tell them. */
-    private Optional<TraceOrigin.Stretch> located() {
+    private Optional<ItemNumberRange> located() {
         if (located == null) {
             located = item().flatMap(one -> traceService.find(code))
                     .map(origin -> origin.items().get(0));
@@ -173,9 +173,7 @@ public class ItemViewPage {
     /** Batch and number, counted from 1. */
     public String number() {
         return located()
-                .map(one -> one.ref() + " "
-                        + ItemNumberIndexConverter.of(
-                                one.span().first(), one.span().last()))
+                .map(one -> one.ref() + " " + ItemNumberIndexConverter.of(one.first(), one.last()))
                 .orElse("");
     }
 
@@ -199,8 +197,8 @@ public class ItemViewPage {
     public List<ItemWarningsView.Said> notices() {
         if (said == null) {
             said = located()
-                    .map(one -> itemWarningsView.of(
-                            visibleItemService.code(code), one.ref(), one.span().first(), isRecalled()))
+                    .map(one ->
+                            itemWarningsView.of(visibleItemService.code(code), one.ref(), one.first(), isRecalled()))
                     .orElse(List.of());
         }
         return said;
@@ -223,7 +221,7 @@ public class ItemViewPage {
     /** How often buyers checked it, as a sentence; "" when this organisation knows of no check. */
     public String checks() {
         return located()
-                .map(one -> goodsOverviewQueries.checksOf(one.ref(), one.span().first()))
+                .map(one -> goodsOverviewService.checksOf(one.ref(), one.first()))
                 .filter(history -> history.checks() > 0)
                 .map(history -> consolePageContext.say(
                         "why.history.repeated",

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.trace;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.source.PartSourceReader;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
@@ -35,8 +35,7 @@ public class PartSourceView {
     public Optional<PartSource> find(String ref, int index) {
         return byItem.computeIfAbsent(
                 ref + "/" + index,
-                first -> reader.read(ref, new ItemStateRun.Span(index, index)).stream()
-                        .findFirst());
+                first -> reader.read(ref, new IndexSpan(index, index)).stream().findFirst());
     }
 
     /** The label of one supplied part; else the numbers of the items. They are named like 7F3KQ/12 or 7F3KQ/12-19. */
@@ -57,17 +56,14 @@ public class PartSourceView {
         List<PartSource> parts = new ArrayList<>();
         ItemSet named = ItemSet.of(items.stream()
                 .flatMap(name -> ItemNumberRange.read(name).stream())
-                .map(some -> new ItemSet.Stretch(some.ref(), new ItemStateRun.Span(some.first(), some.last())))
                 .toList());
         reader.withLabels(named).stretches().stream()
                 .takeWhile(any -> parts.size() < PARTS_SHOWN_MAX)
                 .forEach(some -> parts.addAll(reader.read(
                         some.ref(),
-                        new ItemStateRun.Span(
-                                some.span().first(),
-                                Math.min(
-                                        some.span().last(),
-                                        some.span().first() + PARTS_SHOWN_MAX - parts.size() - 1)))));
+                        new IndexSpan(
+                                some.first(),
+                                Math.min(some.last(), some.first() + PARTS_SHOWN_MAX - parts.size() - 1)))));
         return parts;
     }
 

@@ -157,8 +157,8 @@ public class TracePage {
         if (recorded == null) {
             recorded = start().map(item -> partRecordsView.of(
                             item.items().ref(),
-                            item.items().span().first(),
-                            sources.find(item.items().ref(), item.items().span().first())))
+                            item.items().first(),
+                            sources.find(item.items().ref(), item.items().first())))
                     .orElse(List.of());
         }
         return recorded;
@@ -182,9 +182,7 @@ public class TracePage {
     /** The names of the items after the first of a short stop, so that each can be opened. */
     private static List<String> further(TraceNode node) {
         return node.depth() > 0 && node.content() instanceof TraceNode.Items stop && stop.count() <= LINKED_ITEMS_MAX
-                ? IntStream.rangeClosed(
-                                stop.items().span().first() + 1,
-                                stop.items().span().last())
+                ? IntStream.rangeClosed(stop.items().first() + 1, stop.items().last())
                         .mapToObj(index -> stop.items().ref() + "/" + index)
                         .toList()
                 : List.of();
@@ -318,7 +316,7 @@ public class TracePage {
     }
 
     private String source(TraceNode.Items items) {
-        return sources.find(items.items().ref(), items.items().span().first())
+        return sources.find(items.items().ref(), items.items().first())
                 .map(part -> items.count() > 1 ? part.in(consolePageContext.text()) : sources.describe(part))
                 .orElseGet(() -> items.maker().isEmpty()
                         ? ""
@@ -333,7 +331,7 @@ public class TracePage {
         if (node.content() instanceof TraceNode.Items items) {
             // the others of a short stop follow with links of their own
             Optional<PartSource> first = sources.find(
-                            items.items().ref(), items.items().span().first())
+                            items.items().ref(), items.items().first())
                     .filter(any -> items.count() == 1 || !further(node).isEmpty());
             return first.map(PartSource::label)
                             .orElseGet(
@@ -371,7 +369,7 @@ public class TracePage {
         return node.content() instanceof TraceNode.Items items && node.depth() > 0
                 ? "/console/trace.xhtml?way=" + (isForward() ? FORWARD : "back") + "&of="
                         + URLEncoder.encode(
-                                items.items().ref() + "/" + items.items().span().first(), StandardCharsets.UTF_8)
+                                items.items().ref() + "/" + items.items().first(), StandardCharsets.UTF_8)
                 : "";
     }
 

@@ -138,10 +138,7 @@ public class TransportsPage {
         return goods.stretches().stream()
                 .limit(RANGES_SHOWN_MAX)
                 .map(some -> displayNameLookup.productOf(some.ref()) + " "
-                        + consolePageContext.items(ItemRangeOrUnit.items(
-                                        some.ref(),
-                                        some.span().first(),
-                                        some.span().last())
+                        + consolePageContext.items(ItemRangeOrUnit.items(some.ref(), some.first(), some.last())
                                 .toString()))
                 .collect(Collectors.joining("; ", "", goods.stretches().size() > RANGES_SHOWN_MAX ? " …" : ""));
     }

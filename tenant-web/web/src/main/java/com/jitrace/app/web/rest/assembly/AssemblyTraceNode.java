@@ -6,7 +6,7 @@ import com.jitrace.app.supply.source.PartSourceReader;
 import com.jitrace.app.supply.trace.ItemStateCounts;
 import com.jitrace.app.supply.trace.TraceNode;
 import com.jitrace.app.sync.readmodel.InstalledPartRange;
-import com.jitrace.app.sync.readmodel.ItemStateRun;
+import com.jitrace.app.text.IndexSpan;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -138,15 +138,8 @@ public record AssemblyTraceNode(
                 TraceEntry.of(node.out(), sealed),
                 pieces.flatMap(TraceNode.Pieces::amount),
                 items.map(TraceNode.Items::items)
-                        .flatMap(some ->
-                                sources
-                                        .read(
-                                                some.ref(),
-                                                new ItemStateRun.Span(
-                                                        some.span().first(),
-                                                        some.span().first()))
-                                        .stream()
-                                        .findFirst())
+                        .flatMap(some -> sources.read(some.ref(), new IndexSpan(some.first(), some.first())).stream()
+                                .findFirst())
                         .map(TraceSource::of));
     }
 }

@@ -1,7 +1,6 @@
 package com.jitrace.app.web.rest.cases;
 
 import com.jitrace.app.channel.alert.Alert;
-import com.jitrace.app.channel.casefacts.CaseFactQueries;
 import com.jitrace.app.channel.casefacts.CaseItemGroup;
 import com.jitrace.app.channel.casefacts.DailyCheckCount;
 import com.jitrace.app.channel.casework.AlertCaseActionKind;
@@ -104,7 +103,7 @@ public class AlertFactsAndEvidenceResource {
     @APIResponseSchema(value = CaseItemRange[].class, responseCode = "200")
     public Response items(@PathParam("id") String id, @BeanParam PageParameters slice) {
         List<CaseItemGroup> lines = caseViewService
-                .of(CaseRequestParsing.id(id), CaseFactQueries::items)
+                .items(CaseRequestParsing.id(id))
                 .orElseThrow(RequestValidation::notFound)
                 .lines();
         return slice.list(ROWS_MAX, offset -> lines.stream().skip(offset).toList(), CaseItemRange::of);
@@ -133,9 +132,8 @@ public class AlertFactsAndEvidenceResource {
             description = "Newest first; 200 in an answer, 2,000 in all.")
     @APIResponseSchema(value = ChecksOfDay[].class, responseCode = "200")
     public Response checks(@PathParam("id") String id, @BeanParam PageParameters slice) {
-        List<DailyCheckCount> days = caseViewService
-                .of(CaseRequestParsing.id(id), CaseFactQueries::checks)
-                .orElseThrow(RequestValidation::notFound);
+        List<DailyCheckCount> days =
+                caseViewService.checks(CaseRequestParsing.id(id)).orElseThrow(RequestValidation::notFound);
         return slice.list(ROWS_MAX, offset -> days.stream().skip(offset).toList(), ChecksOfDay::of);
     }
 

@@ -158,10 +158,7 @@ public class PartHoldsResource {
         return lots.stream()
                 .flatMap(one -> one.lot().isEmpty()
                         ? one.items().stream()
-                                .map(some -> PartHold.Target.ofItems(
-                                        some.ref(),
-                                        some.span().first(),
-                                        some.span().last()))
+                                .map(some -> PartHold.Target.ofItems(some.ref(), some.first(), some.last()))
                         : Stream.of(PartHold.Target.ofLot(one.lot())))
                 .toList();
     }

@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.insight;
 
 import com.jitrace.app.insight.numbers.BookGrouping;
 import com.jitrace.app.insight.numbers.BookPeriod;
-import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
+import com.jitrace.app.insight.numbers.GoodsOverviewService;
 import com.jitrace.app.insight.numbers.Measures;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.account.Allowed;
@@ -83,7 +83,7 @@ public class StatisticsResource {
             @Schema(description = "Of the diverted items") BigDecimal divertedValue) {}
 
     @Inject
-    private GoodsOverviewQueries goodsOverviewQueries;
+    private GoodsOverviewService goodsOverviewService;
 
     @GET
     @Operation(operationId = "getNumbers", summary = "Sum up stock, sales and checks")
@@ -107,17 +107,17 @@ public class StatisticsResource {
         if (!days.equals(USUAL_DAYS) && !months.isEmpty()) {
             throw RequestValidation.refuse("FIELD_FORM", "Give either \"days\" or \"months\", not both.");
         }
-        GoodsOverviewQueries.Cut cut = new GoodsOverviewQueries.Cut(
+        GoodsOverviewService.Cut cut = new GoodsOverviewService.Cut(
                 months.isEmpty() ? upTo(DAYS_MAX, "days", days) : 0,
                 months.isEmpty() ? 0 : upTo(BookPeriod.MONTHS_OF_A_YEAR, "months", months),
                 product,
                 place.toUpperCase(Locale.ROOT));
         return switch (by) {
-            case "region" -> rows(goodsOverviewQueries.read(cut, BookGrouping.PLACE), region -> region);
-            case "holder" -> rows(goodsOverviewQueries.read(cut, BookGrouping.PARTY), party -> party);
-            case "day" -> rows(goodsOverviewQueries.read(cut, BookGrouping.DAY), day -> day);
-            case "month" -> rows(goodsOverviewQueries.read(cut, BookGrouping.MONTH), month -> month);
-            case "product" -> rows(goodsOverviewQueries.byProduct(cut), GoodsNameQueries.BatchProduct::id);
+            case "region" -> rows(goodsOverviewService.read(cut, BookGrouping.PLACE), region -> region);
+            case "holder" -> rows(goodsOverviewService.read(cut, BookGrouping.PARTY), party -> party);
+            case "day" -> rows(goodsOverviewService.read(cut, BookGrouping.DAY), day -> day);
+            case "month" -> rows(goodsOverviewService.read(cut, BookGrouping.MONTH), month -> month);
+            case "product" -> rows(goodsOverviewService.byProduct(cut), GoodsNameQueries.BatchProduct::id);
             default ->
                 throw RequestValidation.refuse(
                         "FIELD_FORM", "The parameter \"by\" must be region, holder, product, day or month.");

@@ -79,8 +79,7 @@ public record PrintOrderResponse(
 
     private static List<String> ranges(ItemSet items) {
         return items.stretches().stream()
-                .map(one -> one.ref() + "/" + one.span().first()
-                        + (one.count() > 1 ? "-" + one.span().last() : ""))
+                .map(one -> one.ref() + "/" + one.first() + (one.count() > 1 ? "-" + one.last() : ""))
                 .toList();
     }
 }

@@ -5,7 +5,7 @@ import com.jitrace.app.supply.quality.DefectAndRemedyText;
 import com.jitrace.app.supply.quality.FaultSeverity;
 import com.jitrace.app.supply.quality.QualityNotice;
 import com.jitrace.app.supply.quality.QualityNoticeViewService;
-import com.jitrace.app.supply.trace.TraceOrigin;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.web.rest.assembly.WhereUsedTotals;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +83,7 @@ public record QualityNoticeDetails(
                 notice.endedAt(),
                 notice.warnsCustomers(),
                 view.goods().lot(),
-                view.goods().items().stream().map(TraceOrigin.Stretch::name).toList(),
+                view.goods().items().stream().map(ItemNumberRange::name).toList(),
                 view.steps().stream()
                         .map(step -> new QualityNoticeStep(
                                 step.state(), step.byName(), step.doneAt(), step.words(), step.outcome()))

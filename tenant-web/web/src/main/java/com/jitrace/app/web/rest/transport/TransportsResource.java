@@ -191,8 +191,7 @@ public class TransportsResource {
                         one.transport().id(),
                         one.transport().title(),
                         one.goods().stretches().stream()
-                                .map(some -> some.ref() + "/" + some.span().first() + "-"
-                                        + some.span().last())
+                                .map(some -> some.ref() + "/" + some.first() + "-" + some.last())
                                 .toList(),
                         String.join(" ", one.transport().warnings(texts))))
                 .toList();

@@ -15,7 +15,7 @@ import com.jitrace.app.consumer.report.ReportedVerdict;
 import com.jitrace.app.consumer.verification.AuthorisedShopFinder;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.insight.numbers.BookGrouping;
-import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
+import com.jitrace.app.insight.numbers.GoodsOverviewService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.testing.TestApplication;
@@ -343,8 +343,8 @@ class SilentPartnersIT {
                 .as(
                         Role.BRAND_USER,
                         () -> APPLICATION
-                                .the(GoodsOverviewQueries.class)
-                                .read(new GoodsOverviewQueries.Cut(30, product, ""), BookGrouping.PLACE))
+                                .the(GoodsOverviewService.class)
+                                .read(new GoodsOverviewService.Cut(30, product, ""), BookGrouping.PLACE))
                 .entrySet()
                 .stream()
                 .collect(Collectors.toMap(

@@ -11,6 +11,7 @@ import com.jitrace.app.supply.trace.AffectedProductService;
 import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.supply.trace.TraceService;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.TodoSource;
 import com.jitrace.app.web.rest.TestFoundry;
@@ -321,11 +322,8 @@ class ComplaintsIT {
     private void buildPacks(int cellCount) {
         enterCells(cellCount);
         for (String number : List.of(lot, lot + "B")) {
-            TraceOrigin.Stretch some = origin(number).items().getFirst();
-            BRAND.user.record(
-                    "receipts",
-                    new Batch(some.ref(), "", "", List.of())
-                            .items(some.span().first(), some.span().last()));
+            ItemNumberRange some = origin(number).items().getFirst();
+            BRAND.user.record("receipts", new Batch(some.ref(), "", "", List.of()).items(some.first(), some.last()));
         }
         Body line = Body.of("part", cells.part()).and("quantity", 4).and("tracing", "LOT");
         BRAND.admin

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.insight.monthly.MonthlyReport;
 import com.jitrace.app.insight.monthly.MonthlyReportService;
 import com.jitrace.app.insight.numbers.BusinessSummary;
-import com.jitrace.app.insight.numbers.GoodsOverviewQueries;
+import com.jitrace.app.insight.numbers.GoodsOverviewService;
 import com.jitrace.app.insight.numbers.Measures;
 import com.jitrace.app.insight.numbers.Rate;
 import com.jitrace.app.organisation.account.Role;
@@ -91,7 +91,7 @@ class YearOfDealersIT {
     private static void overviewAgrees(DistillersYear year) {
         long begun = System.nanoTime();
         BusinessSummary summary =
-                year.brand.organisation.as(Role.BRAND_USER, APPLICATION.the(GoodsOverviewQueries.class)::summary);
+                year.brand.organisation.as(Role.BRAND_USER, APPLICATION.the(GoodsOverviewService.class)::summary);
         System.out.printf("the overview's figures took %d ms%n", (System.nanoTime() - begun) / 1_000_000);
 
         assertThat(figures(Map.of("", summary.total())))

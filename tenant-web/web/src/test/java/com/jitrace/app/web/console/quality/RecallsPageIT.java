@@ -13,7 +13,7 @@ import com.jitrace.app.web.testing.TestFacelet;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class RecallListIT {
+class RecallsPageIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestBrand BRAND = TestBrand.fresh("Recalled twice");
 
@@ -49,7 +49,7 @@ class RecallListIT {
                         Map.of(
                                 "shell",
                                 APPLICATION.the(ConsolePageContext.class),
-                                "recallList",
-                                APPLICATION.the(RecallList.class))));
+                                "recallsPage",
+                                APPLICATION.the(RecallsPage.class))));
     }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** The brand's recalls, how far the one in the address has come, and the request to end one. */
 @Named
 @RequestScoped
-public class RecallList {
+public class RecallsPage {
     /** @param answer HELD, BACK, NONE, OWN for the brand itself, or SHIPPED for items without a receipt */
     public record HolderLine(String name, long items, String answer) {}
 
@@ -34,7 +34,7 @@ public class RecallList {
     private @Nullable List<RecallService.Requested> waiting;
 
     @Inject
-    RecallList(
+    RecallsPage(
             RecallService recallService,
             RecallAnswerService recallAnswerService,
             GoodsNameQueries goodsNameQueries,

@@ -1,8 +1,7 @@
-package com.jitrace.app.goods.arrival;
+package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.StockQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.ArrayList;

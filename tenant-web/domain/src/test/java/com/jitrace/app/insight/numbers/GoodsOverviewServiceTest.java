@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("mysql")
-class GoodsOverviewQueriesTest {
+class GoodsOverviewServiceTest {
     private static final TestApplication APPLICATION = TestApplication.running();
 
-    private final GoodsOverviewQueries goodsOverviewQueries = APPLICATION.the(GoodsOverviewQueries.class);
+    private final GoodsOverviewService goodsOverviewService = APPLICATION.the(GoodsOverviewService.class);
     private final TestChannel wine = TestChannel.of("Counted wine");
-    private final GoodsOverviewQueries.Cut month = new GoodsOverviewQueries.Cut(30, wine.product(), "");
+    private final GoodsOverviewService.Cut month = new GoodsOverviewService.Cut(30, wine.product(), "");
 
     @Test
     void salesLessReturnsStandAtTheirRegionPartnerProductAndDay() {
@@ -31,19 +31,19 @@ class GoodsOverviewQueriesTest {
         Measures atShop = new Measures(Map.of(Measure.IN_STOCK, 16L, Measure.SOLD, 4L));
         Measures shipped = new Measures(Map.of(Measure.SHIPPED, 30L, Measure.SHIPPED_WITHOUT_PRICE, 30L));
         Measures atShopOrComing = atShop.plus(Measure.ON_THE_WAY, 10);
-        assertThat(wine.asBrand(() -> goodsOverviewQueries.read(month, BookGrouping.PLACE)))
+        assertThat(wine.asBrand(() -> goodsOverviewService.read(month, BookGrouping.PLACE)))
                 .isEqualTo(Map.of(
                         "FR-ARA",
                         new Measures(Map.of(Measure.IN_STOCK, 30L, Measure.ON_THE_WAY, 10L)),
                         "DE-HH",
                         atShop.plus(shipped)));
-        assertThat(wine.asBrand(() -> goodsOverviewQueries.read(month, BookGrouping.PARTY)))
+        assertThat(wine.asBrand(() -> goodsOverviewService.read(month, BookGrouping.PARTY)))
                 .containsEntry(wine.shop().party(wine.brand()), atShopOrComing.plus(shipped));
-        assertThat(wine.asBrand(() -> goodsOverviewQueries.byProduct(month)).values())
+        assertThat(wine.asBrand(() -> goodsOverviewService.byProduct(month)).values())
                 .containsExactly(atShopOrComing.plus(shipped).plus(Measure.IN_STOCK, 30));
-        assertThat(wine.asShop(() -> goodsOverviewQueries.byProduct(month)).values())
+        assertThat(wine.asShop(() -> goodsOverviewService.byProduct(month)).values())
                 .containsExactly(atShopOrComing);
-        assertThat(wine.asBrand(() -> goodsOverviewQueries.read(month, BookGrouping.DAY)))
+        assertThat(wine.asBrand(() -> goodsOverviewService.read(month, BookGrouping.DAY)))
                 .hasSize(1);
     }
 

@@ -8,7 +8,6 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.site.SiteFinder;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -21,12 +20,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Reads the book of stock and sales for the signed-in organisation, and the checks of its own items. */
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
-public class GoodsOverviewQueries {
+public class GoodsOverviewService {
     private static final int CHECKS_MIN = 2;
     private static final int OFTEN_CHECKED_MAX = 10;
 
@@ -51,35 +49,35 @@ public class GoodsOverviewQueries {
     private final GoodsNameQueries goodsNameQueries;
     private final CurrentUser user;
     private final Clock clock;
-    private final Session session;
     private final CheckHistoryRepository checkHistoryRepository;
     private final StockAndSalesBook book;
     private final BusinessSummaryReader businessSummaryReader;
     private final SiteFinder siteFinder;
+    private final CheckMeasureQueries checkMeasureQueries;
 
     @Inject
-    GoodsOverviewQueries(
+    GoodsOverviewService(
             Databases databases,
             GoodsNameQueries goodsNameQueries,
             CurrentUser user,
             Clock clock,
-            Session session,
             CheckHistoryRepository checkHistoryRepository,
             StockAndSalesBook book,
             BusinessSummaryReader businessSummaryReader,
-            SiteFinder siteFinder) {
+            SiteFinder siteFinder,
+            CheckMeasureQueries checkMeasureQueries) {
         this.databases = databases;
         this.goodsNameQueries = goodsNameQueries;
         this.user = user;
         this.clock = clock;
-        this.session = session;
         this.checkHistoryRepository = checkHistoryRepository;
         this.book = book;
         this.businessSummaryReader = businessSummaryReader;
         this.siteFinder = siteFinder;
+        this.checkMeasureQueries = checkMeasureQueries;
     }
 
-    /** Of the twelve months up to the present one. */
+    /** Sums up the twelve months up to the present one. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public BusinessSummary summary() {
         return businessSummaryReader.read(
@@ -122,24 +120,11 @@ public class GoodsOverviewQueries {
         return databases.readOnly(user.required().organisation(), siteFinder::zone);
     }
 
-    /** The brand's items with the most checks, of one product or of all (""). */
+    /** Returns the brand's items with the most checks, of one product or of all (""). */
     public List<CheckedItem> oftenChecked(String product) {
-        Sql query = Sql.of(
-                "SELECT s.ref, s.item_index, s.checks, (SELECT COUNT(DISTINCT region) FROM item_check c WHERE c.ref = s.ref"
-                        + " AND c.item_index = s.item_index AND c.region <> '') AS regions FROM (SELECT * FROM item_check_sum"
-                        + " WHERE checks >= ? AND ? ORDER BY checks DESC LIMIT ?) s ORDER BY s.checks DESC, s.ref, s.item_index",
-                CHECKS_MIN,
-                goodsNameQueries.batches("", product),
-                OFTEN_CHECKED_MAX);
         return databases.inTransaction(
                 user.required().organisation(),
-                () -> query.list(
-                        session,
-                        row -> new CheckedItem(
-                                row.getString("ref"),
-                                row.getInt("item_index"),
-                                row.getInt("checks"),
-                                row.getInt("regions"))));
+                () -> checkMeasureQueries.oftenChecked(product, CHECKS_MIN, OFTEN_CHECKED_MAX));
     }
 
     /** The checks of an item; none unless it is the signed-in brand's. */

@@ -1,12 +1,16 @@
 package com.jitrace.app.insight.numbers;
 
-import com.jitrace.app.goods.arrival.DeliveryStateQueries;
+import com.jitrace.app.channel.flow.FilteredCheckTotalQueries;
+import com.jitrace.app.consumer.scananalysis.CheckConcern;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.DeliveryStateQueries;
 import com.jitrace.app.sync.readmodel.FlowAccount;
 import com.jitrace.app.sync.readmodel.GoodsSumQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
-/** Reads what was shipped, passed on, returned, sold and opened. */
+/** Sums up the trade, the stock and the diverted items of the selected goods and parties. */
 @Dependent
-class FlowMeasureQueries {
+class GoodsMeasureQueries {
     private static final QueryCache.Query<List<Flows>> FLOWS =
             new QueryCache.Query<>(rows -> 10_000 + 200 * rows.size(), GoodsSumQueries.FLOWS_TABLE, "product");
 
@@ -26,6 +30,19 @@ class FlowMeasureQueries {
     private static final String KIND_FOR_SOURCE = """
             CASE WHEN target = ? THEN IF(source IN (?), 'SOLD_BY_MAKER', 'SOLD') WHEN target = ? THEN 'OPENED' WHEN target = ? THEN 'OPENED_AFTER_SALE'
               WHEN target IN (?) THEN 'RETURNED' ELSE 'PASSED_ON' END""";
+
+    /** The sums name the product only for the organisation's own goods. */
+    private static final String PRODUCT_OR_BATCH = "IF(product_id = '', ref, product_id)";
+
+    private static final String HOLDER = "IF(addressee = '', custodian, addressee)";
+
+    /** A query that names each partner has about 100 KB. */
+    private static final QueryCache.Query<List<Stock>> STOCK = new QueryCache.Query<>(
+            rows -> 100_000 + 200 * rows.size(), GoodsSumQueries.HOLDINGS_TABLE, DeliveryStateQueries.CONFIRMATIONS);
+
+    record Stock(String name, long stock, long onTheWay, long overdue) {}
+
+    record Diverted(String name, long items, long worth) {}
 
     private enum Kind {
         SHIPPED,
@@ -44,20 +61,27 @@ class FlowMeasureQueries {
     private final QueryCache cache;
     private final GoodsSumQueries goodsSumQueries;
     private final DeliveryStateQueries deliveryStateQueries;
+    private final Clock clock;
+    private final FilteredCheckTotalQueries filteredCheckTotalQueries;
 
     @Inject
-    FlowMeasureQueries(
+    GoodsMeasureQueries(
             Session session,
             QueryCache cache,
             GoodsSumQueries goodsSumQueries,
-            DeliveryStateQueries deliveryStateQueries) {
+            DeliveryStateQueries deliveryStateQueries,
+            Clock clock,
+            FilteredCheckTotalQueries filteredCheckTotalQueries) {
         this.session = session;
         this.cache = cache;
         this.goodsSumQueries = goodsSumQueries;
         this.deliveryStateQueries = deliveryStateQueries;
+        this.clock = clock;
+        this.filteredCheckTotalQueries = filteredCheckTotalQueries;
     }
 
-    Map<String, Measures> read(BookSelection selection) {
+    /** Reads what was shipped, passed on, returned, sold and opened. */
+    Map<String, Measures> trade(BookSelection selection) {
         List<String> makers = Stream.concat(Stream.of(FlowAccount.MADE), goodsSumQueries.makers().stream())
                 .toList();
         Sql leaving = sums(
@@ -104,7 +128,7 @@ class FlowMeasureQueries {
         BookPeriod period = selection.period();
         Sql name = switch (selection.by()) {
             case PARTY -> Sql.of(party);
-            case PRODUCT -> Sql.of(StockMeasureQueries.PRODUCT_OR_BATCH);
+            case PRODUCT -> Sql.of(PRODUCT_OR_BATCH);
             case DAY, MONTH ->
                 Sql.of(
                         "CAST(INTERVAL(quarter_hour, ?) AS CHAR(4))",
@@ -125,7 +149,7 @@ class FlowMeasureQueries {
                 period.quarterHour(period.first()),
                 period.quarterHour(period.last().plusDays(1)),
                 condition,
-                StockMeasureQueries.narrowed(selection, party));
+                narrowed(selection, party));
     }
 
     /** Shipments count in their receiver's territory; if that has several countries, where it has recorded the most goods. */
@@ -161,5 +185,89 @@ class FlowMeasureQueries {
             case OPENED -> sold.plus(Measure.OPENED, row.items());
             case OPENED_AFTER_SALE -> Measures.NONE.plus(Measure.OPENED, row.items());
         };
+    }
+
+    /** Reads what is in stock and on the way now, without opened items. By place, goods on the way count where they left, and delivered ones at their receiver. */
+    Map<String, Measures> stock(BookSelection selection) {
+        if (selection.by().isTime()) {
+            return Map.of();
+        }
+        DeliveryStateQueries.Conditions deliveries = deliveryStateQueries.prepared("h", clock.millis());
+        Sql place = selection.needsPlaces() ? deliveryStateQueries.place(deliveries) : Sql.of("''");
+        Sql name = switch (selection.by()) {
+            case PARTY -> Sql.of(HOLDER);
+            case PRODUCT -> Sql.of(PRODUCT_OR_BATCH);
+            default -> selection.by().isPlace() ? place : Sql.of("''");
+        };
+        Sql query = Sql.of(
+                "SELECT name, SUM(IF(way, 0, unopened)) AS stock, SUM(IF(way, unopened, 0)) AS on_the_way, SUM(IF(late, unopened, 0)) AS overdue FROM"
+                        + " (SELECT ? AS name, ? AS way, ? AS late, items - opened AS unopened FROM (?) h WHERE status = 'released' AND ? AND ?) g GROUP BY name",
+                name,
+                deliveries.isOnTheWay(),
+                deliveries.isLate(),
+                GoodsSumQueries.followedBy(selection.ownParties()),
+                narrowed(selection, HOLDER),
+                SqlList.inPlace(selection.place(), place));
+        UnaryOperator<String> naming = selection.naming();
+        return cache.get(STOCK, query.asKey(), () -> query.list(session, Stock.class)).stream()
+                .collect(Collectors.toMap(
+                        row -> naming.apply(row.name()),
+                        row -> new Measures(Map.of(
+                                Measure.IN_STOCK,
+                                row.stock(),
+                                Measure.ON_THE_WAY,
+                                row.onTheWay(),
+                                Measure.LATE,
+                                row.overdue())),
+                        Measures::plus));
+    }
+
+    /** Reads the items that were checked or sold outside the territory of a suspected partner. Each counts at its first sighting outside. */
+    Map<String, Measures> diversions(BookSelection selection) {
+        long first = selection.period().first().toEpochDay();
+        long last = selection.period().last().toEpochDay();
+        Sql name = switch (selection.by()) {
+            case PARTY -> Sql.of("holder");
+            case PRODUCT -> Sql.of("product_id");
+            case PLACE, COUNTRY -> Sql.of("place");
+            case DAY, MONTH -> Sql.of("CAST(INTERVAL(first_day, ?) AS CHAR(4))", selection.startDays());
+            case TOTAL -> Sql.of("''");
+        };
+        Sql items = Sql.of(
+                "SELECT ref, holder, product_id, MIN(epoch_day) AS first_day, SUBSTRING(MIN(CONCAT(epoch_day + 1000000, place)), 8) AS place FROM item_sighting"
+                        + " WHERE concern = ? AND holder IN (?) GROUP BY ref, item_index, holder, product_id",
+                CheckConcern.OUTSIDE.name(),
+                filteredCheckTotalQueries.suspectedPartners(last));
+        UnaryOperator<String> naming = selection.naming();
+        return Sql.of(
+                        "SELECT ? AS name, COUNT(*) AS items, COALESCE(SUM(price_hundredths), 0) AS worth FROM (?) s LEFT JOIN (SELECT id, price_hundredths FROM product) p ON p.id = s.product_id"
+                                + " WHERE first_day BETWEEN ? AND ? AND ? AND ? GROUP BY 1",
+                        name,
+                        items,
+                        first,
+                        last,
+                        narrowed(selection, "holder"),
+                        SqlList.inPlace(selection.place(), Sql.of("place")))
+                .list(session, Diverted.class)
+                .stream()
+                .collect(Collectors.toMap(
+                        row -> naming.apply(row.name()),
+                        row -> new Measures(Map.of(Measure.DIVERTED, row.items(), Measure.DIVERTED_VALUE, row.worth())),
+                        Measures::plus));
+    }
+
+    /** The condition for the selected goods and parties, on rows with {@code ref, product_id} and this expression for the party. */
+    private static Sql narrowed(BookSelection selection, String party) {
+        BookSelection.Goods goods = selection.goods();
+        return Sql.of("TRUE")
+                .andIf(
+                        !goods.product().isEmpty(),
+                        "product_id = ? OR ref IN (?)",
+                        Sql.ascii(goods.product()),
+                        goods.batches())
+                .andIf(
+                        selection.parties().isPresent(),
+                        party + " IN (?)",
+                        selection.parties().orElse(Set.of()).stream().sorted().toList());
     }
 }
