@@ -1,5 +1,6 @@
 /**
- * Says which shipments count as delivered although their receiver has recorded no receipt.
+ * Lets a brand confirm the deliveries for which their receiver has recorded no receipt.
+ * {@code sync.readmodel.DeliveryStateQueries} says which goods then count as delivered.
  *
  * <p>shipment → <b>arrival</b> → lists, numbers and alerts
  */

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.console.label;
 
-import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.goods.printing.PrintOrder;
 import com.jitrace.app.goods.printing.PrintOrderViewService;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.app.web.console.form.ItemNumberIndexConverter;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
